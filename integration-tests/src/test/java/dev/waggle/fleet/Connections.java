@@ -89,10 +89,10 @@ final class Connections {
    */
   Runnable send(FullHttpRequest request, Duration limit, Consumer<ByteBuf> body, IntConsumer done) {
     String manager = request.headers().get("Host");
-    boolean upgrades = request.headers().contains("Upgrade");
+
     Connection connection =
         all.stream()
-            .filter(one -> !upgrades && one.call == null && one.manager.equals(manager))
+            .filter(one -> one.call == null && one.manager.equals(manager))
             .findFirst()
             .orElseGet(() -> new Connection(manager));
     Call call = new Call(body, done);
@@ -109,6 +109,29 @@ final class Connections {
     return giveUp;
   }
 
+  /**
+   * A connection that only sends once it is upgraded.
+   *
+   * @param upgraded gets what writes to it
+   * @return what closes it
+   */
+  Runnable upgrade(
+      LeaderRoute route, String target, Consumer<Consumer<byte[]>> upgraded, Runnable closed) {
+    FullHttpRequest request = request(route, target, Optional.empty());
+    request.headers().set("Connection", "Upgrade").set("Upgrade", "tcp");
+    Connection connection = new Connection(route.manager().addr());
+    Call call =
+        new Call(
+            chunk -> {},
+            status -> {
+              connection.close();
+              closed.run();
+            });
+    call.upgraded = upgraded;
+    connection.send(request, call);
+    return connection::close;
+  }
+
   private int connectMillis() {
     Duration leeway = SessionStepper.leeway(swarmSize.getAsInt());
     return Math.toIntExact(SessionStepper.connectLimit(leeway).toMillis());
@@ -118,6 +141,7 @@ final class Connections {
     private final Consumer<ByteBuf> body;
     private final IntConsumer done;
     private @Nullable Future<?> timer;
+    private Consumer<Consumer<byte[]>> upgraded = writer -> {};
     private int status;
 
     Call(Consumer<ByteBuf> body, IntConsumer done) {
@@ -180,6 +204,10 @@ final class Connections {
       }
       if (part instanceof HttpResponse head) {
         current.status = head.status().code();
+        if (current.status == 101) {
+          ChannelHandlerContext beneath = context.pipeline().context(HttpClientCodec.class);
+          current.upgraded.accept(bytes -> beneath.writeAndFlush(Unpooled.wrappedBuffer(bytes)));
+        }
       }
       if (part instanceof HttpContent content && current.status != 101) {
         current.body.accept(content.content());

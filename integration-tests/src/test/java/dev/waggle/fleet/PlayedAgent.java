@@ -5,6 +5,7 @@ import dev.waggle.agent.core.session.SessionAction;
 import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.agent.core.session.SessionStepper.Ending;
 import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
@@ -12,10 +13,11 @@ import dev.waggle.dispatch.Paths;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.usage.UsageReport;
+import dev.waggle.node.HeartbeatCodec;
 import dev.waggle.node.Packing;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.EventLoop;
-import io.netty.handler.codec.http.FullHttpRequest;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,7 @@ final class PlayedAgent {
   private static final Duration OPEN = Duration.ofSeconds(6);
   private static final Duration REPORT = Duration.ofSeconds(10);
   private static final long REPORT_AGAIN_MILLIS = 200;
+  private static final boolean USAGE = Boolean.getBoolean("waggle.fleet.usage");
 
   private final PlayedNode node;
   private final EventLoop loop;
@@ -48,6 +52,7 @@ final class PlayedAgent {
   private PlayedTable table = PlayedTable.EMPTY;
   private long applied;
   private int toldSize;
+  private boolean hasSample;
   private @Nullable Session session;
   private @Nullable Future<?> alarm;
 
@@ -55,6 +60,10 @@ final class PlayedAgent {
     private final LeaderRoute route;
     private final String path;
     private Runnable hangUp = () -> {};
+    private final HeartbeatCodec codec = new HeartbeatCodec();
+    private Runnable closeBeats = () -> {};
+    private @Nullable Consumer<byte[]> beats;
+    private boolean dialsBeats;
     private long sequence;
     private int silentSeconds;
     private boolean hasTable;
@@ -63,6 +72,7 @@ final class PlayedAgent {
 
     Session(LeaderRoute route, ManagerMessage.SessionStarted started) {
       this.route = route;
+      this.dialsBeats = started.heartbeatStream() && !route.relay();
       this.path = Paths.SESSION + "/" + started.sessionId() + "/";
     }
   }
@@ -80,6 +90,20 @@ final class PlayedAgent {
   void start() {
     step();
     managers.forEach(this::standBy);
+    if (USAGE) {
+      long period = UsageReport.PERIOD.toMillis();
+      loop.scheduleWithFixedDelay(
+          this::measure,
+          ThreadLocalRandom.current().nextLong(period),
+          period,
+          TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void measure() {
+    hasSample = true;
+    stepper.confirm();
+    step();
   }
 
   /** It says nothing more, and closes nothing. */
@@ -181,6 +205,7 @@ final class PlayedAgent {
     if (session == ended) {
       session = null;
       ended.hangUp.run();
+      ended.closeBeats.run();
       stepper.swarmHas(swarmSize());
       stepper.ended(how, nowMillis());
       step();
@@ -221,11 +246,51 @@ final class PlayedAgent {
   }
 
   private void beat(Session in) {
-    tally.heartbeats++;
+    if (session == in && in.dialsBeats) {
+      dialBeats(in);
+      return;
+    }
+    if (session == in) {
+      tally.heartbeats++;
+      Heartbeat beat =
+          node.heartbeat(in.sequence, applied)
+              .reporting(hasSample ? Optional.of(tasks.sample()) : Optional.empty());
+      hasSample = false;
+      if (in.beats == null) {
+        request(in, beat);
+        return;
+      }
+      in.beats.accept(in.codec.write(beat));
+    }
+    stepper.beaten(nowMillis());
+    loop.execute(this::step);
+  }
+
+  /** The first heartbeat waits for the stream. Unlike a real agent, it dials once a session. */
+  private void dialBeats(Session in) {
+    in.dialsBeats = false;
+    in.closeBeats =
+        connections.upgrade(
+            in.route,
+            in.path + Paths.HEARTBEAT,
+            writer -> {
+              in.beats = writer;
+              beat(in);
+            },
+            () -> {
+              boolean waits = in.beats == null;
+              in.beats = null;
+              if (waits) {
+                beat(in);
+              }
+            });
+  }
+
+  private void request(Session in, Heartbeat beat) {
     post(
         in.route,
         in.path + Paths.HEARTBEAT,
-        node.heartbeat(in.sequence, applied),
+        beat,
         SessionStepper.BEAT_LIMIT.plus(SessionStepper.leeway(swarmSize())),
         (status, body) -> {
           stepper.beaten(nowMillis());
@@ -272,15 +337,13 @@ final class PlayedAgent {
     if (stepper.isOver()) {
       return;
     }
-    FullHttpRequest offer =
-        Connections.request(new LeaderRoute(manager, false), Paths.CALL, Optional.empty());
-    offer.headers().set("Connection", "Upgrade").set("Upgrade", "tcp");
+
     long pause = ThreadLocalRandom.current().nextLong(500, 1_000);
-    connections.send(
-        offer,
-        Duration.ZERO,
-        chunk -> {},
-        status -> loop.schedule(() -> standBy(manager), pause, TimeUnit.MILLISECONDS));
+    connections.upgrade(
+        new LeaderRoute(manager, false),
+        Paths.CALL,
+        writer -> {},
+        () -> loop.schedule(() -> standBy(manager), pause, TimeUnit.MILLISECONDS));
   }
 
   private void post(

@@ -6,6 +6,9 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.model.usage.DiskUse;
+import dev.waggle.model.usage.UsageReport;
+import dev.waggle.model.usage.Use;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -127,6 +130,26 @@ final class PlayedTasks {
 
   long running() {
     return running;
+  }
+
+  /** Each running task uses 5 to 15 % of a processor, and 50 to 150 MB. */
+  UsageReport sample() {
+    ThreadLocalRandom random = ThreadLocalRandom.current();
+    Map<TaskId, Use> uses = new HashMap<>();
+    statuses.keySet().stream()
+        .filter(this::runs)
+        .forEach(
+            task ->
+                uses.put(
+                    task,
+                    Use.of(
+                        random.nextLong(50_000_000, 150_000_000),
+                        random.nextLong(50 << 20, 150 << 20))));
+    return new UsageReport(
+        Use.of((running + 1) * 100_000_000, (running + 10) * (100 << 20)),
+        Use.of(16_000_000_000L, 64L << 30),
+        Optional.of(new DiskUse(40L << 30, 200L << 30)),
+        uses);
   }
 
   boolean hasNews() {

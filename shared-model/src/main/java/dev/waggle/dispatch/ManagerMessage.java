@@ -19,13 +19,16 @@ public sealed interface ManagerMessage {
    * @param heartbeatPeriod time between two heartbeats of the agent
    * @param managers all managers of the swarm
    * @param nodes how many the swarm has; an older manager does not say
+   * @param heartbeatStream whether the leader takes heartbeats on a stream; false from older
+   *     versions
    */
   record SessionStarted(
       int format,
       SessionId sessionId,
       Duration heartbeatPeriod,
       List<ManagerAddress> managers,
-      Optional<Integer> nodes)
+      Optional<Integer> nodes,
+      boolean heartbeatStream)
       implements ManagerMessage {
     public SessionStarted {
       managers = Copies.of(managers);
@@ -34,7 +37,7 @@ public sealed interface ManagerMessage {
     /** As an older manager says it. */
     public SessionStarted(
         int format, SessionId sessionId, Duration heartbeatPeriod, List<ManagerAddress> managers) {
-      this(format, sessionId, heartbeatPeriod, managers, Optional.empty());
+      this(format, sessionId, heartbeatPeriod, managers, Optional.empty(), false);
     }
   }
 

@@ -60,6 +60,11 @@ public class GuardedManagers implements ManagerClient {
     managers.ifPresent(reached -> reached.allow(leeway));
   }
 
+  @Override
+  public void ended(Session session) {
+    managers.ifPresent(reached -> reached.ended(session));
+  }
+
   private ManagerClient managers() {
     return managers.orElseThrow(() -> new ManagerFailure.Unreachable("no certificate yet", null));
   }

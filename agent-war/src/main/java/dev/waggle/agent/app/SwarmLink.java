@@ -8,7 +8,6 @@ import dev.waggle.agent.core.assign.AssignmentReducer;
 import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.session.StatusReporter;
-import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.dispatch.AgentMessage.Statuses;
@@ -20,7 +19,6 @@ import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.usage.UsageReport;
 import dev.waggle.node.Threads;
@@ -31,7 +29,6 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -361,21 +358,11 @@ final class SwarmLink implements AutoCloseable {
 
   /** The heartbeat to send now: no other gets its sample; any thread. */
   Heartbeat takeHeartbeat() {
-    Heartbeat beat = heartbeat;
-    return beat.reporting(
+    return heartbeat.reporting(
         unsent
             .getAndSet(Optional.empty())
             .filter(sample -> listener.nowMillis() - sample.atMillis() <= FRESH_MILLIS)
-            .map(sample -> fitting(sample.report(), beat)));
-  }
-
-  /** The rest of a heartbeat grows with the host's containers, and matters more. */
-  private static UsageReport fitting(UsageReport report, Heartbeat beat) {
-    byte[] whole =
-        EngineJson.log().toJsonBytes(beat.reporting(Optional.of(report)), AgentMessage.class);
-    return whole.length <= Heartbeat.MOST_BYTES
-        ? report
-        : new UsageReport(report.machine(), report.size(), report.disk(), Map.of());
+            .map(Sample::report));
   }
 
   /** What each heartbeat says; any thread. */

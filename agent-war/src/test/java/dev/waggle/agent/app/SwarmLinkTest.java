@@ -24,7 +24,6 @@ import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.node.NodeDescription;
@@ -33,6 +32,7 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import dev.waggle.model.usage.UsageReport;
 import dev.waggle.model.usage.Use;
+import dev.waggle.node.HeartbeatCodec;
 import dev.waggle.node.RestoreFiles;
 import dev.waggle.node.ToldRole;
 import dev.waggle.testing.NetworkFixtures;
@@ -437,14 +437,17 @@ class SwarmLinkTest {
     SwarmLink apart = withoutSession();
     UsageReport largest = sampleOf(UsageReport.MOST_TASKS);
     apart.measured(largest);
-    byte[] sent = EngineJson.log().toJsonBytes(apart.takeHeartbeat());
-    assertThat(EngineJson.log().fromJson(sent, Heartbeat.class).usage()).contains(largest);
+    assertThat(sentSample(apart)).contains(largest);
 
     apart.publish(
         Optional.empty(),
         new Heartbeat(0, Optional.empty(), Optional.of("x".repeat(200_000)), List.of()));
     apart.measured(largest);
-    assertThat(apart.takeHeartbeat().usage()).contains(sampleOf(0));
+    assertThat(sentSample(apart)).contains(sampleOf(0));
+  }
+
+  private static Optional<UsageReport> sentSample(SwarmLink link) {
+    return HeartbeatCodec.parse(HeartbeatCodec.json(link.takeHeartbeat())).usage();
   }
 
   /** Opens, tells a role and goes on for ever. */

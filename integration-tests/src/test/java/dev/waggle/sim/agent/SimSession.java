@@ -55,6 +55,7 @@ final class SimSession {
   private Optional<NodeIdentity> knownAs = Optional.empty();
   private List<ManagerAddress> known = List.of();
   private List<ManagerAddress> knownBeforeSession = List.of();
+  private Optional<SimHeartbeatStream> beats = Optional.empty();
   private int attempt;
   private long nextSample = Long.MIN_VALUE;
   private Set<TaskId> sampled = Set.of();
@@ -201,6 +202,10 @@ final class SimSession {
 
   private void opened(Session open, ManagerMessage.SessionStarted started) {
     session = Optional.of(open);
+    // Every third session sends requests, as a relayed one or that of an older agent does.
+    beats =
+        Optional.of(new SimHeartbeatStream(world, host, open.manager(), open.id()))
+            .filter(any -> started.heartbeatStream() && open.id().toString().hashCode() % 3 != 0);
     stepper.opened(started.heartbeatPeriod(), host.millis());
     reporter.opened(host.millis());
     knownBeforeSession = known;
@@ -286,6 +291,21 @@ final class SimSession {
    * @param again whether it is sent again if no answer comes, as the guard around the real one does
    */
   private void beat(Session open, boolean again) {
+    Heartbeat beat =
+        new Heartbeat(
+                tasks.sequence(),
+                tasks.refused(),
+                notReady(),
+                tasks.beside(),
+                Optional.empty(),
+                agent.table().report())
+            .with(agent.faults())
+            .asking(host.engine().images().question())
+            .reporting(sample());
+    if (attempt == open.attempt() && beats.filter(stream -> stream.send(beat)).isPresent()) {
+      stepper.beaten(host.millis());
+      return;
+    }
     AtomicBoolean over = new AtomicBoolean();
     Consumer<Boolean> beaten =
         answered -> {
@@ -300,18 +320,7 @@ final class SimSession {
           }
         };
     host.later(withLeeway(SessionStepper.BEAT_LIMIT), () -> beaten.accept(false));
-    byte[] bytes =
-        Wire.of(
-            new Heartbeat(
-                    tasks.sequence(),
-                    tasks.refused(),
-                    notReady(),
-                    tasks.beside(),
-                    Optional.empty(),
-                    agent.table().report())
-                .with(agent.faults())
-                .asking(host.engine().images().question())
-                .reporting(sample()));
+    byte[] bytes = Wire.of(beat);
     world
         .network()
         .request(

@@ -16,6 +16,7 @@ import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
 import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.manager.core.dispatch.UnreadBeats;
 import dev.waggle.manager.core.engine.ClusterClock;
 import dev.waggle.manager.core.engine.ControlLimits;
 import dev.waggle.manager.core.engine.ControlPlane;
@@ -32,6 +33,7 @@ import dev.waggle.manager.core.state.Snapshot;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.HeartbeatCodec;
 import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.lifecycle.SimHome;
 import dev.waggle.sim.world.Bug;
@@ -59,6 +61,7 @@ public final class SimManager {
   private final SimStreams streams;
   private final OwnEntries own = new OwnEntries();
   private final Forgetful forgetful = new Forgetful();
+  private final UnreadBeats unread = new UnreadBeats();
   private final StateHash hash = new StateHash();
   private ClusterState state = ClusterState.empty();
   private long term;
@@ -258,6 +261,7 @@ public final class SimManager {
       again = false;
 
       List<Proposal> proposed = new ArrayList<>();
+      readBeats();
       Leader.Turn turn = leader.turn(context(), proposed::add);
       proposed.forEach(this::propose); // the log may depose this leader while it is given one
       carryOut(turn);
@@ -394,12 +398,28 @@ public final class SimManager {
   }
 
   public void heartbeat(SimHost from, SessionId id, Heartbeat beat, Consumer<Boolean> answer) {
-    Heartbeat told =
-        world.has(Bug.DEAF_STREAM_TRUSTED)
-            ? new Heartbeat(Long.MAX_VALUE, beat.refused(), beat.notReady(), beat.beside())
-            : beat;
-    answer.accept(leader.heartbeat(from.id(), id, told, clock.millis()) == Heard.GOES_ON);
+    readBeats();
+    answer.accept(leader.heartbeat(from.id(), id, told(beat), clock.millis()) == Heard.GOES_ON);
     poke();
+  }
+
+  /** A line of a heartbeat stream; false if this manager does not lead. */
+  public boolean note(SimHost from, SessionId id, HeartbeatCodec.Read read) {
+    unread.add(from.id(), id, told(read.beat()), host.millis());
+    if (read.hasNews()) {
+      poke();
+    }
+    return isLeading();
+  }
+
+  private void readBeats() {
+    leader.heartbeats(unread.take(), host.millis(), clock.millis());
+  }
+
+  private Heartbeat told(Heartbeat beat) {
+    return world.has(Bug.DEAF_STREAM_TRUSTED)
+        ? new Heartbeat(Long.MAX_VALUE, beat.refused(), beat.notReady(), beat.beside())
+        : beat;
   }
 
   public void report(SimHost from, SessionId id, Statuses statuses, Consumer<Boolean> answer) {

@@ -108,7 +108,7 @@ final class ManagerNode implements AutoCloseable {
                 config::engineSocket,
                 membership.current(),
                 membership.current(),
-                membership.current()::heartbeat,
+                membership.current(),
                 membership.current()::stream,
                 new EventSources(membership.events(), new HistoryFollowing(this.history)),
                 membership::serverTls,

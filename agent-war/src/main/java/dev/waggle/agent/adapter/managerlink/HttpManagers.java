@@ -14,6 +14,7 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.HeartbeatCodec;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls;
 import dev.waggle.node.Packing;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
 
 /** The managers over HTTP: requests one way, server-sent events the other. */
 public final class HttpManagers implements ManagerClient {
@@ -44,22 +46,25 @@ public final class HttpManagers implements ManagerClient {
   private static final int TOO_MANY = 429;
 
   private final Optional<SSLContext> tls;
+  private final Standby.Handshake handshake;
+  private @Nullable HeartbeatStream beats; // guarded by this
   private volatile HttpCalls client;
   private volatile Duration leeway = Duration.ZERO;
 
-  private HttpManagers(Optional<SSLContext> tls) {
+  private HttpManagers(Optional<SSLContext> tls, Standby.Handshake handshake) {
+    this.handshake = handshake;
     this.tls = tls;
     this.client = new HttpCalls(tls, SessionStepper.connectLimit(leeway), HttpCalls.MOST_BYTES);
   }
 
   /** By mutual TLS, with the certificate that the node has now. */
   public static HttpManagers over(NodeTls tls) {
-    return new HttpManagers(Optional.of(tls.context()));
+    return new HttpManagers(Optional.of(tls.context()), tls::secure);
   }
 
   /** Without TLS; for tests. */
   static HttpManagers plain() {
-    return new HttpManagers(Optional.empty());
+    return new HttpManagers(Optional.empty(), plain -> plain);
   }
 
   @Override
@@ -94,9 +99,34 @@ public final class HttpManagers implements ManagerClient {
 
   @Override
   public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
+    try {
+      // A manager that relays passes on only requests.
+      if (session.heartbeatStream()
+          && !session.route().relay()
+          && beatsOf(session).send(beat, leeway)) {
+        return;
+      }
+    } catch (InterruptedException e) {
+      throw interrupted(e);
+    }
     sent(
-        post(session.route(), path(session, Paths.HEARTBEAT), beat),
+        post(session.route(), path(session, Paths.HEARTBEAT), HeartbeatCodec.json(beat)),
         SessionStepper.BEAT_LIMIT.plus(leeway));
+  }
+
+  private synchronized HeartbeatStream beatsOf(Session session) {
+    if (beats == null || !beats.isOf(session)) {
+      Optional.ofNullable(beats).ifPresent(HeartbeatStream::close);
+      beats = new HeartbeatStream(session, handshake);
+    }
+    return beats;
+  }
+
+  @Override
+  public synchronized void ended(Session session) {
+    if (beats != null && beats.isOf(session)) {
+      beats.close();
+    }
   }
 
   @Override
@@ -125,15 +155,19 @@ public final class HttpManagers implements ManagerClient {
     } finally {
       body.cancel();
       cancel.run();
+      ended(session); // after a renewal of the certificate only the next client is told
     }
   }
 
-  private static String path(Session session, String what) {
+  static String path(Session session, String what) {
     return Paths.SESSION + "/" + session.id() + "/" + what;
   }
 
   private HttpRequest.Builder post(LeaderRoute route, String path, AgentMessage message) {
-    byte[] body = EngineJson.log().toJsonBytes(message, AgentMessage.class);
+    return post(route, path, EngineJson.log().toJsonBytes(message, AgentMessage.class));
+  }
+
+  private HttpRequest.Builder post(LeaderRoute route, String path, byte[] body) {
     return request(route, path).header("Content-Type", JSON).POST(BodyPublishers.ofByteArray(body));
   }
 

@@ -14,8 +14,16 @@ import java.util.function.Consumer;
  * ManagerFailure}. Shared between threads.
  */
 public interface ManagerClient {
-  /** An open session. */
-  record Session(LeaderRoute route, SessionId id) {}
+  /**
+   * An open session.
+   *
+   * @param heartbeatStream whether its leader takes heartbeats on a stream
+   */
+  record Session(LeaderRoute route, SessionId id, boolean heartbeatStream) {
+    public Session(LeaderRoute route, SessionId id) {
+      this(route, id, false);
+    }
+  }
 
   /** Opens a session; answered after the leader has found out that it still leads. */
   ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello);
@@ -26,7 +34,11 @@ public interface ManagerClient {
    */
   void assignments(Session session, Consumer<ManagerMessage> sink);
 
+  /** One at a time. A return does not prove that the leader has it. */
   void heartbeat(Session session, AgentMessage.Heartbeat beat);
+
+  /** Frees what the session has held. Does not block or throw. */
+  default void ended(Session session) {}
 
   /**
    * From now on answers and the stream may take so much longer, and a handshake longer too. Does

@@ -246,7 +246,8 @@ public final class ManagerSession implements AutoCloseable {
       managers.allow(SessionStepper.leeway(swarmSize()));
       ManagerMessage.SessionStarted started = managers.open(route.get(), said);
       toldSize = started.nodes().orElse(0);
-      return live(new Session(route.get(), started.sessionId()), started);
+      return live(
+          new Session(route.get(), started.sessionId(), started.heartbeatStream()), started);
     } catch (ManagerFailure.NotLeader elsewhere) {
       throw elsewhere;
     } catch (ManagerFailure.Removed e) {
@@ -295,6 +296,7 @@ public final class ManagerSession implements AutoCloseable {
       complaints.say("the session with the managers failed", fault);
     } finally {
       over();
+      managers.ended(session);
     }
     events.ended(session, why);
     return how;

@@ -5,6 +5,7 @@ import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.node.TlsInfo;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 
 /** Mutual TLS 1.3 with this node's certificate; the other side must be a manager of the swarm. */
@@ -65,6 +67,18 @@ public final class NodeTls {
 
   SSLContext context() {
     return context;
+  }
+
+  /** The client's side of TLS on a connected socket. */
+  Socket secure(Socket plain) throws IOException {
+    SSLSocket safe =
+        (SSLSocket)
+            context
+                .getSocketFactory()
+                .createSocket(
+                    plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
+    safe.setEnabledProtocols(new String[] {PROTOCOL});
+    return safe;
   }
 
   /** Whom this node trusts, as its description shows it. */

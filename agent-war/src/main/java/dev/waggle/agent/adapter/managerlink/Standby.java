@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import javax.net.ssl.SSLSocket;
 
 /**
  * An idle connection to each manager, on which that manager may call this node. When it does, the
@@ -72,18 +71,7 @@ public final class Standby {
 
   /** As whom this node dials from now on. */
   public void use(NodeId node, NodeTls tls) {
-    dialAs(
-        node,
-        plain -> {
-          SSLSocket safe =
-              (SSLSocket)
-                  tls.context()
-                      .getSocketFactory()
-                      .createSocket(
-                          plain, plain.getInetAddress().getHostAddress(), plain.getPort(), true);
-          safe.setEnabledProtocols(new String[] {NodeTls.PROTOCOL});
-          return safe;
-        });
+    dialAs(node, tls::secure);
   }
 
   synchronized void dialAs(NodeId node, Handshake handshake) {
@@ -169,9 +157,9 @@ public final class Standby {
       if (ended || open.size() > MOST_CONNECTIONS) {
         throw new IOException("no more logs or exec requests are accepted");
       }
-      connect(plain);
+      connect(plain, manager);
       Socket call = as.handshake().over(plain);
-      offer(call);
+      upgrade(call, Paths.CALL);
       call.setSoTimeout(0);
       Callee callee = callees.get((byte) call.getInputStream().read());
       if (callee == null || !waiting.remove(plain)) {
@@ -194,21 +182,6 @@ public final class Standby {
           .start();
     }
 
-    private void connect(Socket plain) throws IOException {
-      URI address = URI.create("//" + manager.addr());
-      plain.connect(new InetSocketAddress(address.getHost(), address.getPort()), DIAL_MILLIS);
-      plain.setSoTimeout(DIAL_MILLIS);
-      plain.setTcpNoDelay(true);
-      // Nothing else tells of a manager that lost its power, or keeps a NAT from forgetting.
-      plain.setKeepAlive(true);
-      for (SocketOption<?> option : plain.supportedOptions()) {
-        Integer seconds = KEEP_ALIVE.get(option.name());
-        if (seconds != null) {
-          set(plain, option, seconds);
-        }
-      }
-    }
-
     private void close(Socket plain) {
       open.remove(plain);
       waiting.remove(plain);
@@ -220,16 +193,30 @@ public final class Standby {
     }
   }
 
+  static void connect(Socket plain, ManagerAddress manager) throws IOException {
+    URI address = URI.create("//" + manager.addr());
+    plain.connect(new InetSocketAddress(address.getHost(), address.getPort()), DIAL_MILLIS);
+    plain.setSoTimeout(DIAL_MILLIS);
+    plain.setTcpNoDelay(true);
+    // Nothing else tells of a manager that lost its power, or keeps a NAT from forgetting.
+    plain.setKeepAlive(true);
+    for (SocketOption<?> option : plain.supportedOptions()) {
+      Integer seconds = KEEP_ALIVE.get(option.name());
+      if (seconds != null) {
+        set(plain, option, seconds);
+      }
+    }
+  }
+
   private static <T> void set(Socket socket, SocketOption<T> option, Object value)
       throws IOException {
     socket.setOption(option, option.type().cast(value));
   }
 
-  private static void offer(Socket call) throws IOException {
+  /** Asks for that path, after which the connection is HTTP no longer. */
+  static void upgrade(Socket call, String path) throws IOException {
     String request =
-        "GET "
-            + Paths.CALL
-            + " HTTP/1.1\r\nHost: manager\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";
+        "GET " + path + " HTTP/1.1\r\nHost: manager\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";
     call.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     StringBuilder head = new StringBuilder();
     while (head.indexOf("\r\n\r\n") < 0) {

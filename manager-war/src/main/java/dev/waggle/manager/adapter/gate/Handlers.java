@@ -9,6 +9,7 @@ import dev.waggle.manager.adapter.gate.agents.CallOffer;
 import dev.waggle.manager.adapter.gate.agents.ContainerSearch;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatHandler;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
+import dev.waggle.manager.adapter.gate.agents.HeartbeatStreams;
 import dev.waggle.manager.adapter.gate.agents.LogRequest;
 import dev.waggle.manager.adapter.gate.agents.NodeCalls;
 import dev.waggle.manager.adapter.gate.engine.BuildPrune;
@@ -80,6 +81,8 @@ final class Handlers {
             swarm(
                 "POST " + Paths.SESSION + "/*/" + Paths.HEARTBEAT,
                 new HeartbeatHandler(heartbeats)),
+            swarm(
+                "GET " + Paths.SESSION + "/*/" + Paths.HEARTBEAT, new HeartbeatStreams(heartbeats)),
             swarm("GET " + Paths.SESSION + "/*/" + Paths.ASSIGNMENTS, assignments),
             swarm("GET " + Paths.CALL, new CallOffer(calls)),
             swarm("GET /services/*/logs", new LogRequest(calls)),

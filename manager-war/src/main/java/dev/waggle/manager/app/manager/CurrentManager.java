@@ -7,6 +7,7 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.adapter.gate.access.Managers;
+import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftGroup;
@@ -56,7 +57,12 @@ import java.util.stream.Stream;
  * Docker's words about why. Shared by all threads.
  */
 public final class CurrentManager
-    implements RequestProposals.Manager, ManagerView, LeaderView, Managers, AgentDispatch {
+    implements RequestProposals.Manager,
+        ManagerView,
+        LeaderView,
+        Managers,
+        AgentDispatch,
+        HeartbeatReceiver {
   private static final long ANSWER_SECONDS = 6;
   private final Supplier<LocalStatus> status;
   private final NodeFacts facts;
@@ -299,12 +305,20 @@ public final class CurrentManager
   }
 
   /** Takes a node's heartbeat. A manager that does not lead has no session with it. */
-  public void heartbeat(
+  @Override
+  public void take(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
     leading()
         .ifPresentOrElse(
             control -> control.heartbeat(node, session, beat, answer),
             () -> answer.accept(Dispatcher.Heard.NO_SESSION));
+  }
+
+  @Override
+  public boolean note(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
+    Optional<ControlLoop> control = leading();
+    control.ifPresent(loop -> loop.note(node, session, beat, hasNews));
+    return control.isPresent();
   }
 
   @Override

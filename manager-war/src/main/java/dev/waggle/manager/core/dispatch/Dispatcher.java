@@ -132,7 +132,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
               id,
               Duration.ofMillis(HeartbeatTimeouts.of(draft.state()).beat()),
               AssignmentPlanner.managers(draft.state()),
-              Optional.of(draft.state().nodes().size())));
+              Optional.of(draft.state().nodes().size()),
+              true));
     };
   }
 

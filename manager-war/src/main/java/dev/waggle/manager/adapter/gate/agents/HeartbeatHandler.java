@@ -1,9 +1,7 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.Route;
@@ -15,13 +13,14 @@ import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.HeartbeatCodec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An agent's heartbeat, which the gate answers itself. Each node sends one a second, and the way
- * through the server would be most of what that costs the leader. A caller that is no node, or
- * names no session, gets the server's answer.
+ * A heartbeat as a request, which the gate answers itself. A node without a stream sends one a
+ * second, and the way through the server would be most of what that costs the leader. A caller that
+ * is no node, or names no session, gets the server's answer.
  */
 public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler {
   private static final DockerAnswer TAKEN = new DockerAnswer(204, "");
@@ -59,12 +58,9 @@ public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler 
       throw new Refusal(413, "heartbeat too large: at most " + Heartbeat.MOST_BYTES + " bytes");
     }
     try {
-      if (EngineJson.log().fromJson(body, AgentMessage.class) instanceof Heartbeat beat) {
-        return beat;
-      }
+      return HeartbeatCodec.parse(body);
     } catch (MalformedJsonException | IllegalArgumentException e) {
       throw new Refusal(400, String.valueOf(e.getMessage()));
     }
-    throw new Refusal(400, "not a heartbeat");
   }
 }

@@ -6,7 +6,7 @@ import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
 import dev.waggle.model.id.NodeId;
 import java.util.function.Consumer;
 
-/** The receiver of the agents' heartbeats. Thread-safe; the call does not block. */
+/** The receiver of the agents' heartbeats. Thread-safe; no call blocks. */
 @FunctionalInterface
 public interface HeartbeatReceiver {
 
@@ -15,4 +15,15 @@ public interface HeartbeatReceiver {
    * @param answer told once, on any thread; never, if this manager ends
    */
   void take(NodeId node, SessionId session, Heartbeat beat, Consumer<Heard> answer);
+
+  /**
+   * Takes one that gets no answer.
+   *
+   * @param hasNews whether it is worth waking the leader
+   * @return false if this manager does not lead
+   */
+  default boolean note(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
+    take(node, session, beat, heard -> {});
+    return true;
+  }
 }

@@ -38,6 +38,9 @@ public interface ClientConnection {
   /** Answers 101 and gives the connection to this handler; it is HTTP no longer. */
   void upgrade(ChannelHandler handler);
 
+  /** Whether a further request would count as its node's: key or root may have been replaced. */
+  boolean isStillNode();
+
   /** Closes it, so that the client sees an incomplete answer. */
   void close();
 }

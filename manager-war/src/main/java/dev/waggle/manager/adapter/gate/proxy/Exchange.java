@@ -142,6 +142,11 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
   }
 
   @Override
+  public boolean isStillNode() {
+    return front.isStillNode();
+  }
+
+  @Override
   public void close() {
     front.close();
   }

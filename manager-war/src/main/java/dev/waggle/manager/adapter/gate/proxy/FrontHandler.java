@@ -233,6 +233,11 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     return OriginGuard.checked(ClientGuard.checked(known, trust.clients()), request, trust);
   }
 
+  boolean isStillNode() {
+    return !RootGuard.bars(channel(), caller)
+        && KeyGuard.checked(channel(), caller, gate.trust().certificates()) instanceof Caller.Node;
+  }
+
   private static DockerAnswer malformed(Throwable cause) {
     int status =
         cause instanceof TooLongHttpLineException

@@ -222,6 +222,8 @@ final class WaggleOperations {
     api.post(session + Paths.HEARTBEAT, "sendHeartbeat", "Records an agent's heartbeat.")
         .takes(JSON, OBJECT)
         .answersNothing(204);
+    api.get(session + Paths.HEARTBEAT, "streamHeartbeats", "Opens an agent's heartbeat stream.")
+        .mayAnswer(101, "The connection is upgraded. The agent sends a line for each heartbeat.");
     api.post(session + Paths.STATUSES, "reportTasks", "Records the status of an agent's tasks.")
         .takes(JSON, OBJECT)
         .answersNothing(204);

@@ -46,6 +46,7 @@ class OpenApiTest {
           "GET " + Paths.CALL,
           "POST " + Paths.SESSION,
           "POST " + Paths.SESSION + "/x/heartbeat",
+          "GET " + Paths.SESSION + "/x/heartbeat",
           "POST " + Paths.SESSION + "/x/statuses",
           "GET " + Paths.SESSION + "/x/assignments");
 

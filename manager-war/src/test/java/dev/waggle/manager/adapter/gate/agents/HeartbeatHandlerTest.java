@@ -1,6 +1,7 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
@@ -14,6 +15,7 @@ import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
 import dev.waggle.model.id.NodeId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -149,7 +151,7 @@ class HeartbeatHandlerTest {
     String noSession = "/waggle/v1/agent/session/none/heartbeat";
     try (Wire wire = worker()) {
       assertThat(wire.post(noSession, BODY).text()).startsWith("server one");
-      assertThat(wire.get(PATH).text()).startsWith("server one");
+      assertThat(wire.get(noSession).status()).isEqualTo(403);
     }
     node.openLocal();
     try (Wire wire = node.connect()) {
@@ -178,6 +180,41 @@ class HeartbeatHandlerTest {
     try (Wire wire = worker()) {
       unanswered(wire).accept(Heard.GOES_ON);
       assertThat(wire.answer().status()).isEqualTo(204);
+    }
+  }
+
+  @Test
+  void a_stream_ends_at_a_line_that_is_no_heartbeat() throws IOException {
+    for (String bad : List.of("\n" + BODY + "\n", "{\n", " ".repeat(Heartbeat.MOST_BYTES + 1))) {
+      try (Wire wire = worker()) {
+        wire.request("GET", PATH);
+        assertThat(wire.in.readNBytes(12)).asString().isEqualTo("HTTP/1.1 101");
+        assertThatThrownBy(
+                () -> {
+                  wire.send(bad);
+                  wire.in.readAllBytes();
+                })
+            .isInstanceOf(IOException.class)
+            .isNotInstanceOf(SocketTimeoutException.class);
+      }
+    }
+    assertThat(taken).isEmpty();
+  }
+
+  @Test
+  void pings_that_arrive_together_count_once() throws Exception {
+    Heartbeat next = new Heartbeat(8, Optional.empty(), Optional.empty(), List.of());
+    try (Wire wire = worker()) {
+      wire.request("GET", PATH).send(BODY + "\n\n\n\n" + text(next) + "\n");
+      assertThat(List.of(taken.take().beat(), taken.take().beat())).containsExactly(BEAT, next);
+    }
+  }
+
+  @Test
+  void no_manager_opens_a_stream_for_another_node() throws IOException {
+    String header = "X-Waggle-Forwarded-For: node " + NODE + " worker cluster1";
+    try (Wire wire = as(ca.manager(OTHER.value()))) {
+      assertThat(wire.get(PATH, header, "X-Waggle-Hops: 1").status()).isEqualTo(403);
     }
   }
 }

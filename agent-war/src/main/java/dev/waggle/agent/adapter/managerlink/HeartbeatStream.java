@@ -1,0 +1,117 @@
+package dev.waggle.agent.adapter.managerlink;
+
+import dev.waggle.agent.adapter.managerlink.ManagerClient.Session;
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.node.HeartbeatCodec;
+import dev.waggle.node.Threads;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connection on which one session's heartbeats go to the leader, without answers. If it falls
+ * silent, the leader ends the session. One thread sends at a time; any may close.
+ */
+final class HeartbeatStream {
+  private static final Logger LOG = System.getLogger(HeartbeatStream.class.getName());
+
+  /** A slow handshake goes on, and must not make the node late. */
+  private static final Duration FIRST_WAIT = Duration.ofMillis(500);
+
+  /** After a failure so many heartbeats go as requests: each try costs the leader a handshake. */
+  private static final int BEATS_BEFORE_REDIAL = 30;
+
+  private final Session session;
+  private final Standby.Handshake handshake;
+  private @Nullable Connection connection; // guarded by this
+  private boolean closed; // guarded by this
+  private int pausedBeats;
+
+  /**
+   * @param plain beneath TLS, whose own close would wait for a write that is stuck
+   */
+  private record Connection(
+      Socket plain, CompletableFuture<OutputStream> out, HeartbeatCodec codec) {}
+
+  HeartbeatStream(Session session, Standby.Handshake handshake) {
+    this.session = session;
+    this.handshake = handshake;
+  }
+
+  boolean isOf(Session other) {
+    return session.equals(other);
+  }
+
+  /** False if the heartbeat has to go as a request. */
+  boolean send(Heartbeat beat, Duration leeway) throws InterruptedException {
+    if (pausedBeats > 0) {
+      pausedBeats--;
+      return false;
+    }
+    long waitMillis;
+    Connection to;
+    synchronized (this) {
+      if (closed) {
+        return false;
+      }
+      waitMillis = connection == null ? FIRST_WAIT.plus(leeway).toMillis() : 0;
+      to = connection == null ? dial() : connection;
+      connection = to;
+    }
+    try {
+      to.out().get(waitMillis, TimeUnit.MILLISECONDS).write(to.codec().write(beat));
+      return true;
+    } catch (TimeoutException e) {
+      return false;
+    } catch (IOException | ExecutionException e) {
+      LOG.log(Level.DEBUG, "no heartbeat stream; sending requests: {0}", e.toString());
+      hangUp();
+      pausedBeats = BEATS_BEFORE_REDIAL;
+      return false;
+    }
+  }
+
+  private Connection dial() {
+    Connection next = new Connection(new Socket(), new CompletableFuture<>(), new HeartbeatCodec());
+    Threads.daemon(
+            "waggle-agent-heartbeats",
+            () -> {
+              try {
+                Standby.connect(next.plain(), session.route().manager());
+                Socket safe = handshake.over(next.plain());
+                Standby.upgrade(safe, HttpManagers.path(session, Paths.HEARTBEAT));
+                next.out().complete(safe.getOutputStream());
+              } catch (IOException | RuntimeException e) {
+                next.out().completeExceptionally(e);
+              }
+            })
+        .start();
+    return next;
+  }
+
+  /** Also ends a dial or a write that is stuck. */
+  synchronized void close() {
+    closed = true;
+    hangUp();
+  }
+
+  private synchronized void hangUp() {
+    try {
+      if (connection != null) {
+        connection.plain().close();
+      }
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "closing the heartbeat stream: {0}", e.toString());
+    }
+    connection = null;
+  }
+}

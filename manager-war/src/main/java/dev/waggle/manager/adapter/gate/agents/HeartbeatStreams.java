@@ -1,0 +1,120 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.dispatch.SessionId;
+import dev.waggle.manager.adapter.gate.access.ClientGuard;
+import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.ClientConnection;
+import dev.waggle.manager.adapter.gate.handler.Handler;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.KeepAlive;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.HeartbeatCodec;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.LineBasedFrameDecoder;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The connections on which agents send heartbeats that get no answer, one for each node. A request
+ * and its answer cost several times as much as a line. Thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored")
+public final class HeartbeatStreams implements Handler {
+  private final HeartbeatReceiver heartbeats;
+  private final Map<NodeId, Reader> readers = new ConcurrentHashMap<>();
+
+  public HeartbeatStreams(HeartbeatReceiver heartbeats) {
+    this.heartbeats = heartbeats;
+  }
+
+  @Override
+  public CompletableFuture<NextHop> handle(ApiRequest request) {
+    NodeId node =
+        HeartbeatHandler.servedNode(request)
+            .filter(any -> request.origin().equals(request.caller()))
+            .orElseThrow(
+                () ->
+                    new Refusal(
+                        403,
+                        "a heartbeat stream needs a node's own connection to the leader: POST each heartbeat instead"));
+    SessionId session = new SessionId(request.name());
+    return NextHop.takenOver(client -> new Reader(node, session, client)::start);
+  }
+
+  /** Confined to its event loop. */
+  private final class Reader extends LineBasedFrameDecoder {
+    private final HeartbeatCodec codec = new HeartbeatCodec();
+    private final NodeId node;
+    private final SessionId session;
+    private final ClientConnection agent;
+    private final Channel channel;
+
+    Reader(NodeId node, SessionId session, ClientConnection agent) {
+      super(Integer.MAX_VALUE); // its own limit would skip a long line and go on
+      this.node = node;
+      this.session = session;
+      this.agent = agent;
+      this.channel = agent.channel();
+    }
+
+    void start() {
+      Reader before = readers.put(node, this);
+      channel.closeFuture().addListener(closed -> readers.remove(node, this));
+      if (before != null) {
+        before.channel.eventLoop().execute(before::reset);
+      }
+      ConnectionLimit.release(channel);
+      KeepAlive.enable(channel);
+      agent.upgrade(this);
+      channel.config().setAutoRead(true);
+    }
+
+    @Override
+    protected @Nullable Object decode(ChannelHandlerContext context, ByteBuf bytes)
+        throws Exception {
+      if (super.decode(context, bytes) instanceof ByteBuf frame) {
+        byte[] line = ByteBufUtil.getBytes(frame);
+        frame.release();
+        // Pings that the network has held up say no more than the line before them.
+        while (bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == '\n') {
+          bytes.skipBytes(1);
+        }
+        if (line.length > Heartbeat.MOST_BYTES || !isTaken(line)) {
+          reset();
+        }
+      } else if (bytes.readableBytes() > Heartbeat.MOST_BYTES) {
+        reset();
+      }
+      return null;
+    }
+
+    private boolean isTaken(byte[] line) {
+      if (!channel.isOpen() || !agent.isStillNode()) {
+        return false;
+      }
+      HeartbeatCodec.Read read = codec.read(line);
+      return heartbeats.note(node, session, read.beat(), read.hasNews());
+    }
+
+    /** The agent then sends its heartbeat as a request, whose answer says what is wrong. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      reset();
+    }
+
+    /** The agent never reads. After a plain close it would lose one more heartbeat. */
+    private void reset() {
+      if (channel.isOpen()) {
+        ClientGuard.cut(channel);
+      }
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package dev.waggle.node;
+
+import dev.waggle.dispatch.AgentMessage;
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.usage.UsageReport;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One end of a heartbeat stream. A line is a heartbeat as JSON. An empty line is a <i>ping</i>: the
+ * heartbeat before it once more, without its sample. Confined to one thread at a time.
+ */
+public final class HeartbeatCodec {
+  private Optional<Heartbeat> last = Optional.empty();
+
+  /**
+   * @param hasNews whether more than its sample differs from the one before
+   */
+  public record Read(Heartbeat beat, boolean hasNews) {}
+
+  /** The next line, with its end. */
+  public byte[] write(Heartbeat beat) {
+    byte[] text = isNews(beat) || beat.usage().isPresent() ? json(beat) : new byte[0];
+    byte[] line = Arrays.copyOf(text, text.length + 1);
+    line[text.length] = '\n';
+    return line;
+  }
+
+  /**
+   * Takes the next line, without its end.
+   *
+   * @throws RuntimeException as {@link #parse}, also for a ping before any heartbeat
+   */
+  public Read read(byte[] line) {
+    if (line.length == 0 && last.isPresent()) {
+      return new Read(last.get(), false);
+    }
+    Heartbeat beat = parse(line);
+    return new Read(beat, isNews(beat));
+  }
+
+  private boolean isNews(Heartbeat beat) {
+    Optional<Heartbeat> before = last;
+    last = Optional.of(beat.reporting(Optional.empty()));
+    return !last.equals(before);
+  }
+
+  /** One that is too large goes without its tasks' figures: the rest matters more. */
+  public static byte[] json(Heartbeat beat) {
+    byte[] whole = EngineJson.log().toJsonBytes(beat, AgentMessage.class);
+    return beat.usage()
+        .filter(sample -> whole.length > Heartbeat.MOST_BYTES && !sample.tasks().isEmpty())
+        .map(sample -> new UsageReport(sample.machine(), sample.size(), sample.disk(), Map.of()))
+        .map(smaller -> json(beat.reporting(Optional.of(smaller))))
+        .orElse(whole);
+  }
+
+  /** Throws {@code MalformedJsonException} or {@link IllegalArgumentException} if it is none. */
+  public static Heartbeat parse(byte[] json) {
+    if (EngineJson.log().fromJson(json, AgentMessage.class) instanceof Heartbeat beat) {
+      return beat;
+    }
+    throw new IllegalArgumentException("not a heartbeat");
+  }
+}
