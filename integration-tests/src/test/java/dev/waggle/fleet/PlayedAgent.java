@@ -217,7 +217,10 @@ final class PlayedAgent {
       return;
     }
     ManagerMessage message = text.message(table);
-    if (message instanceof ManagerMessage.Complete complete) {
+    if (message instanceof ManagerMessage.KeepAlive) {
+      stepper.keptAlive(swarmSize(), nowMillis());
+      step();
+    } else if (message instanceof ManagerMessage.Complete complete) {
       from.sequence = complete.set().sequence();
       tasks.complete(complete.set().tasks());
     } else if (message instanceof ManagerMessage.Incremental next) {

@@ -242,6 +242,9 @@ public final class SimAgent {
       }
       return;
     }
+    if (message instanceof ManagerMessage.KeepAlive) {
+      session.keptAlive();
+    }
     if (message instanceof ManagerMessage.Networks news) {
       if (AssignmentReducer.isAdmitted(tasks.work(), news.fence())
           && !table.told(news, session::beatNow)) {

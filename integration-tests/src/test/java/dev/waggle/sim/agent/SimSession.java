@@ -260,6 +260,11 @@ final class SimSession {
     return heard.isPresent();
   }
 
+  void keptAlive() {
+    stepper.keptAlive(agent.table().nodes(), host.millis());
+    step();
+  }
+
   /** The stream of the session that {@code ofAttempt} opened is at its end. */
   void streamEnded(int ofAttempt) {
     ended(ofAttempt, Ending.ENDED);

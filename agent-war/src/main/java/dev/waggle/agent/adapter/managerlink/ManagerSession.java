@@ -325,6 +325,12 @@ public final class ManagerSession implements AutoCloseable {
     if (message instanceof ManagerMessage.NodeRemoved removed) {
       throw new ManagerFailure.Removed(removed.fence());
     }
+    if (message instanceof ManagerMessage.KeepAlive) {
+      int nodes = swarmSize();
+      if (!SessionStepper.leeway(nodes).isZero()) {
+        tell(step -> step.keptAlive(nodes, nowMillis()));
+      }
+    }
     events.told(session, table.complete(message));
   }
 

@@ -59,6 +59,7 @@ public final class SessionStepper {
   private static final long MILLIS_PER_NODE = 5;
 
   private static final long HURRIED_MILLIS = 50;
+  private static final long ALIGNING_MILLIS = 100;
 
   /** The default period. A drain and the leader's patience with a table do not grow with it. */
   private static final long UNHURRIED_MILLIS = 1_000;
@@ -143,6 +144,18 @@ public final class SessionStepper {
   /** The next heartbeat has news; one that is under way does not have it. */
   public void hurry() {
     newsWaitMillis = HURRIED_MILLIS;
+  }
+
+  /**
+   * A keep-alive has come, which the leader sends to all nodes at once. In a large swarm the
+   * heartbeats move towards that instant, each a little earlier than due. So they wake the leader
+   * once, and not each by itself.
+   */
+  public void keptAlive(int nodes, long nowMillis) {
+    long early = beatAtMillis - nowMillis;
+    if (!leeway(nodes).isZero() && early > 0 && early < UNHURRIED_MILLIS - ALIGNING_MILLIS) {
+      beatAtMillis -= Math.min(early, ALIGNING_MILLIS);
+    }
   }
 
   /** The next heartbeat has a table or sample that may wait, though not for a long period. */

@@ -178,4 +178,23 @@ class SessionStepperTest {
   void without_managers_there_is_nobody_to_ask() {
     assertThat(stepper.pick(List.of(), SELF)).isEqualTo(Optional.empty());
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "200, 700, 700",
+    "1000, 700, 600",
+    "1000, 30, 0",
+    "1000, 950, 950",
+    "1000, 3000, 3000"
+  })
+  void a_keep_alive_draws_the_heartbeats_of_a_large_swarm_towards_it(
+      int nodes, long due, long then) {
+    connect();
+    stepper.opened(Duration.ofMillis(due), now);
+    stepper.beaten(now);
+
+    stepper.keptAlive(nodes, now);
+
+    assertThat(stepper.next(now)).isEqualTo(then == 0 ? new Beat() : new Await(then));
+  }
 }
