@@ -257,6 +257,7 @@ final class PlayedAgent {
       tally.heartbeats++;
       Heartbeat beat =
           node.heartbeat(in.sequence, applied)
+              .waiting(SessionStepper.patience(swarmSize()))
               .reporting(hasSample ? Optional.of(tasks.sample()) : Optional.empty());
       hasSample = false;
       if (in.beats == null) {

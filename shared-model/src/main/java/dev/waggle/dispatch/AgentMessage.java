@@ -8,6 +8,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.usage.UsageReport;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -85,6 +86,8 @@ public sealed interface AgentMessage {
    * @param faults empty for none, and from older versions
    * @param images empty while it has no question, and from older versions
    * @param usage empty unless there is a new sample, and from older versions
+   * @param patience how long the agent waits for a silent assignment stream; empty for 3 s, and
+   *     from older versions
    */
   record Heartbeat(
       long sequence,
@@ -95,7 +98,8 @@ public sealed interface AgentMessage {
       Optional<NetworkReport> network,
       Optional<NodeFaults> faults,
       Optional<ImageQuestion> images,
-      Optional<UsageReport> usage)
+      Optional<UsageReport> usage,
+      Optional<Duration> patience)
       implements AgentMessage {
     /** A manager refuses more: it parses on a thread that other connections need. */
     public static final int MOST_BYTES = 256 << 10;
@@ -121,6 +125,7 @@ public sealed interface AgentMessage {
           network,
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 
@@ -128,17 +133,22 @@ public sealed interface AgentMessage {
     public Heartbeat with(NodeFaults found) {
       Optional<NodeFaults> any = Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE));
       return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, any, images, usage);
+          sequence, refused, notReady, beside, remark, network, any, images, usage, patience);
     }
 
     public Heartbeat asking(Optional<ImageQuestion> question) {
       return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, faults, question, usage);
+          sequence, refused, notReady, beside, remark, network, faults, question, usage, patience);
     }
 
     public Heartbeat reporting(Optional<UsageReport> sample) {
       return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, faults, images, sample);
+          sequence, refused, notReady, beside, remark, network, faults, images, sample, patience);
+    }
+
+    public Heartbeat waiting(Optional<Duration> limit) {
+      return new Heartbeat(
+          sequence, refused, notReady, beside, remark, network, faults, images, usage, limit);
     }
 
     /** One that says nothing of networks. */

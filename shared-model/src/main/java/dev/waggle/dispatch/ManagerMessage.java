@@ -109,7 +109,7 @@ public sealed interface ManagerMessage {
    */
   record Lean(Payload deflated, Payload random) implements ManagerMessage {}
 
-  /** Sent every second. No version reads its sequence. */
+  /** Sent every second, or less often to a patient agent. No version reads its sequence. */
   record KeepAlive(long sequence) implements ManagerMessage {}
 
   /** The managers of the swarm changed. */

@@ -306,6 +306,7 @@ final class SimSession {
                 agent.table().report())
             .with(agent.faults())
             .asking(host.engine().images().question())
+            .waiting(SessionStepper.patience(agent.table().nodes()))
             .reporting(sample());
     if (attempt == open.attempt() && beats.filter(stream -> stream.send(beat)).isPresent()) {
       stepper.beaten(host.millis());

@@ -61,6 +61,7 @@ import dev.waggle.model.task.TaskStatus;
 import dev.waggle.testing.NetworkFixtures;
 import dev.waggle.testing.NetworkInvariants;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +122,8 @@ public final class NetworkedSwarm {
     public boolean runs = true;
     public boolean kernelAnswers = true;
     public boolean locked;
+    public Optional<Duration> patience = Optional.empty();
+    public int keepAlives;
     public Optional<String> notReady = Optional.empty();
     public Optional<String> remark = Optional.empty();
 
@@ -150,6 +153,7 @@ public final class NetworkedSwarm {
 
     @Override
     public boolean offer(ManagerMessage message) {
+      keepAlives += message instanceof ManagerMessage.KeepAlive ? 1 : 0;
       if (message instanceof ManagerMessage.Networks news) {
         received = news.fence().index();
       }
@@ -293,7 +297,8 @@ public final class NetworkedSwarm {
                   List.of(),
                   agent.remark,
                   agent.report.map(report -> report.withApplied(agent.applied)))
-              .with(agent.faults);
+              .with(agent.faults)
+              .waiting(agent.patience);
       agent.session.ifPresent(
           id -> unread.add(Clusters.nodeId(name), id, beat, context.clusterMillis()));
     }

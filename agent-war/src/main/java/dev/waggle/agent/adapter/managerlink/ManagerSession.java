@@ -336,8 +336,9 @@ public final class ManagerSession implements AutoCloseable {
 
   private void beat(Session session) {
     try {
-      managers.allow(SessionStepper.leeway(swarmSize()));
-      managers.heartbeat(session, events.heartbeat());
+      int nodes = swarmSize();
+      managers.allow(SessionStepper.leeway(nodes));
+      managers.heartbeat(session, events.heartbeat().waiting(SessionStepper.patience(nodes)));
     } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader e) {
       end(session);
     } catch (Exception | Error e) {

@@ -204,6 +204,11 @@ public final class SessionStepper {
     return Duration.ofMillis(millis > LONGEST_PAUSE_MILLIS ? millis : 0);
   }
 
+  /** What a heartbeat says of the limit for a silent stream. */
+  public static Optional<Duration> patience(int nodes) {
+    return Optional.of(leeway(nodes)).filter(more -> !more.isZero()).map(SILENCE::plus);
+  }
+
   /** For connecting and the handshake. One that is given up has cost the manager as much. */
   public static Duration connectLimit(Duration leeway) {
     return leeway.isZero() ? CONNECT : CONNECT_IN_A_CROWD;

@@ -48,6 +48,9 @@ public interface AgentDispatch {
       return offer(message);
     }
 
+    /** From now on the leader says something every so many seconds; at first every second. */
+    default void speaksEvery(int seconds) {}
+
     void close();
   }
 }

@@ -17,6 +17,7 @@ import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -41,6 +42,9 @@ public final class SessionFeeds {
   /** No version reads its sequence, so all streams share one message. */
   private static final ManagerMessage KEEP_ALIVE = new ManagerMessage.KeepAlive(0);
 
+  /** A leader that writes may stall, and then needs all of its agents' patience. */
+  private static final int IDLE_AFTER_SECONDS = 10;
+
   /** A table of so many rows may take seconds to reach all nodes. */
   private static final int LARGE_TABLE = 1_000;
 
@@ -57,6 +61,7 @@ public final class SessionFeeds {
   private long term;
   private boolean wantsSweep;
   private long sweptRevision;
+  private long secondsWithoutEntry;
 
   /** One session's stream, and what it has been told. */
   private static final class Open {
@@ -68,6 +73,7 @@ public final class SessionFeeds {
     private Optional<Role> role = Optional.empty();
     private Optional<String> trust = Optional.empty();
     private long appliedTable;
+    private int idleEvery = 1;
     private long imageQuestion;
 
     /** By the sequence before a large table, until when that holds up the later assignments. */
@@ -95,6 +101,7 @@ public final class SessionFeeds {
   /** This entry is in the next state that is sent. */
   public void applied(Applied entry) {
     tables.applied(entry);
+    secondsWithoutEntry = 0;
     wantsSweep = true;
     List<ClusterEvent> events = entry.events();
     AssignmentPlanner.concerned(events).stream().filter(open::containsKey).forEach(concerned::add);
@@ -145,7 +152,13 @@ public final class SessionFeeds {
       nodesMayDiffer |= !found.beside.equals(beat.beside());
       found.appliedTable = applied;
       found.beside = beat.beside();
+      found.idleEvery = beat.patience().map(SessionFeeds::idleEvery).orElse(1);
     }
+  }
+
+  /** Seconds between keep-alives: two fifths of the agent's patience at most. */
+  private static int idleEvery(Duration patience) {
+    return patience.toSeconds() >= 8 ? 3 : patience.toSeconds() >= 5 ? 2 : 1;
   }
 
   /** Answers each question once on a stream; returns whether this one was new. */
@@ -290,11 +303,14 @@ public final class SessionFeeds {
    * control thread: an agent that hears it follows no later epoch.
    */
   public void keepAlive() {
+    secondsWithoutEntry++;
     wantsSweep = true; // which notes that the nodes still have the newest table
     new TreeMap<>(open)
         .forEach(
             (node, stream) -> {
-              if (dispatcher.isCurrent(node, stream.session)) {
+              int every = secondsWithoutEntry > IDLE_AFTER_SECONDS ? stream.idleEvery : 1;
+              stream.stream.speaksEvery(every);
+              if (secondsWithoutEntry % every == 0 && dispatcher.isCurrent(node, stream.session)) {
                 deliver(node, stream, KEEP_ALIVE);
               }
             });

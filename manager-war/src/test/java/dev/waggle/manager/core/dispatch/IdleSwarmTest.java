@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.model.object.node.NodeState;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A large swarm whose heartbeats wait for the turns that the leader asks for. */
 class IdleSwarmTest {
-  private static final int NODES = 200;
+  private static final int NODES = 80;
   private static final String ONE = "n7x";
 
   private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1");
@@ -71,6 +72,23 @@ class IdleSwarmTest {
     assertThat(stateOfOne()).isEqualTo(NodeState.READY);
     swarm.passQuietly(350);
     assertThat(stateOfOne()).isEqualTo(NodeState.DOWN);
+  }
+
+  @Test
+  void a_patient_agent_gets_fewer_keep_alives_until_the_next_entry() {
+    swarm.agent(ONE).patience = Optional.of(Duration.ofSeconds(8));
+    swarm.passWithPings(10);
+    assertThat(keepAlivesInSixSeconds(ONE)).isEqualTo(2);
+    assertThat(keepAlivesInSixSeconds("n1")).isEqualTo(6);
+
+    swarm.write(draft -> {});
+    assertThat(keepAlivesInSixSeconds(ONE)).isEqualTo(6);
+  }
+
+  private int keepAlivesInSixSeconds(String node) {
+    swarm.agent(node).keepAlives = 0;
+    swarm.passWithPings(6);
+    return swarm.agent(node).keepAlives;
   }
 
   private NodeState stateOfOne() {

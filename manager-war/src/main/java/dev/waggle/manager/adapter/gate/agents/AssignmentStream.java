@@ -44,8 +44,8 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   /** After so many bytes the loop's other connections have their turn. */
   private static final int SLICE = 64 << 10;
 
-  /** The leader says something each second, and an agent waits for three. */
-  private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+  /** A keep-alive may be so late before the gate speaks for the leader. */
+  private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   /** After this silence of the leader its agents are to look for another. */
   private static final long MOST_QUIET_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -61,6 +61,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private final Consumer<AssignmentStream> request;
   private final Queue<AssignmentEvent> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
   private volatile boolean over;
+  private volatile int keepAliveSeconds = 1;
 
   // Confined to the event loop.
   private @Nullable CompletableFuture<Iterator<byte[]>> encoding;
@@ -119,6 +120,11 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
     }
     onLoop(this::write);
     return !over;
+  }
+
+  @Override
+  public void speaksEvery(int seconds) {
+    keepAliveSeconds = seconds;
   }
 
   @Override
@@ -211,9 +217,10 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
    */
   private void showLife() {
     long now = System.nanoTime();
-    long due = wroteNanos + QUIET_NANOS - now;
+    long quiet = TimeUnit.SECONDS.toNanos(keepAliveSeconds) + SLACK_NANOS;
+    long due = wroteNanos + quiet - now;
     if (due <= 0) {
-      due = QUIET_NANOS;
+      due = quiet;
       boolean betweenEvents = !writing && !part.isReadable() && !parts.hasNext();
       if (betweenEvents && now - wroteNanos < MOST_QUIET_NANOS) {
         client.write(Unpooled.wrappedBuffer(COMMENT));
