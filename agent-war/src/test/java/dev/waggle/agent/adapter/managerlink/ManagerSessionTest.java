@@ -373,7 +373,8 @@ class ManagerSessionTest {
                 said.sessionId(),
                 said.heartbeatPeriod(),
                 said.managers(),
-                Optional.of(1_000));
+                Optional.of(1_000),
+                false);
           }
 
           @Override
