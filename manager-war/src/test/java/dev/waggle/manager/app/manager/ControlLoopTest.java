@@ -26,12 +26,14 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.cluster.RoleCommands;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.dispatch.ShownStatus;
 import dev.waggle.manager.core.nettable.Pace;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
@@ -104,6 +106,20 @@ class ControlLoopTest {
     leader.run((draft, context) -> Verdict.accepted("a turn later"));
 
     assertThat(leader.control().usage().samples().contains(W1)).isTrue();
+  }
+
+  @Test
+  void a_heartbeat_that_wakes_nobody_is_read_unless_its_session_is_over() {
+    Heartbeat beat = new Heartbeat(0, Optional.empty(), Optional.of("no engine"), List.of());
+    SessionId over = leader.session(W2);
+    leader.session(W2);
+
+    leader.control().note(W2, over, beat, false);
+    leader.control().note(W1, leader.session(W1), beat, false);
+
+    ShownStatus said = new ShownStatus(NodeState.UNKNOWN, "no engine");
+    await().atMost(BUDGET).until(() -> said.equals(leader.control().shown().get(W1)));
+    assertThat(leader.control().shown().get(W2)).isNotEqualTo(said);
   }
 
   private void growLarge() {
