@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestFactory;
 /** Autoscaling under faults, leader changes, deploys and rollbacks. */
 @Tag(SeedShare.TAG)
 class AutoscaleSimTest {
-  private static final int RUNS = 4;
+  private static final int RUNS = 6;
 
   @Test
   void counts_follow_the_load_and_nothing_else() {
