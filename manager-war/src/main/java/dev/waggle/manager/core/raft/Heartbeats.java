@@ -37,7 +37,9 @@ final class Heartbeats {
   private final TreeMap<String, Long> answeredRound = new TreeMap<>();
 
   private final Map<String, Long> answeredAt = new HashMap<>();
+  private final ReadQuorum readQuorum = new ReadQuorum();
   private long round;
+  private long sentCommit;
   private long sentAt;
   private long calledAt;
   private Optional<CutOff> cutOff = Optional.empty();
@@ -70,7 +72,7 @@ final class Heartbeats {
   }
 
   void tick(long now) {
-    if (now - sentAt >= interval) {
+    if (now - sentAt >= interval || readQuorum.isOverdue(now)) {
       sendToAll(now);
     }
     if (now - calledAt >= CALLS_EVERY * interval) {
@@ -81,6 +83,8 @@ final class Heartbeats {
 
   private void sendToAll(long now) {
     sentAt = now;
+    sentCommit = replica.log().commitIndex();
+    readQuorum.askedAll();
     answeredRound.keySet().forEach(this::send);
   }
 
@@ -155,11 +159,25 @@ final class Heartbeats {
         .toList();
   }
 
-  /** Asks all members at once whether this member still leads (R13). */
+  /**
+   * Asks a quorum whether this member still leads (R13). All are asked if there is a commit to tell
+   * them.
+   */
   long startRound(long now) {
     round++;
-    sendToAll(now);
+    List<String> few =
+        readQuorum.begin(now, round).stream().filter(v -> isMe(v) || isReachable(v)).toList();
+    if (sentCommit == replica.log().commitIndex()
+        && replica.rules().isQuorum(replica.voters(), few)) {
+      few.stream().filter(v -> !isMe(v)).forEach(this::send);
+    } else {
+      sendToAll(now);
+    }
     return round;
+  }
+
+  void endRound(long now) {
+    readQuorum.confirmed(now, confirming(round));
   }
 
   /** The voters that answered that round or a later one, the leader included. */

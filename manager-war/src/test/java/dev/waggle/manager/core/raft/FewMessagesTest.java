@@ -1,0 +1,76 @@
+package dev.waggle.manager.core.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What a healthy group sends, by count and in virtual time. */
+class FewMessagesTest {
+  private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
+
+  private final SimulatedGroup group = new SimulatedGroup(1, RaftTuning.DEFAULT, THREE, THREE);
+  private final List<String> asked = new ArrayList<>();
+
+  @BeforeEach
+  void elect() {
+    group.slowest = 1;
+    pass(3_000);
+    group.onTheWire(
+        (from, to, message) -> {
+          if (message instanceof RaftMessage.Append) {
+            asked.add(to);
+          }
+          return Optional.of(message);
+        });
+  }
+
+  private SimulatedGroup.Member leader() {
+    return group.leader().orElseThrow();
+  }
+
+  private void pass(long millis) {
+    group.run(Duration.ofMillis(millis));
+  }
+
+  private void read(int times) {
+    for (int i = 0; i < times; i++) {
+      group.read(leader());
+      pass(3);
+    }
+  }
+
+  @Test
+  void a_read_asks_one_of_two_followers() {
+    read(100);
+
+    assertThat(group.counts).containsEntry("read", 100);
+    assertThat(asked).hasSizeBetween(100, 110);
+  }
+
+  @Test
+  void if_that_one_is_silent_the_other_is_asked_and_then_preferred() {
+    read(2);
+    group.cut(leader().id, asked.get(asked.size() - 1));
+    read(1);
+    assertThat(group.counts).containsEntry("read", 2);
+    pass(50);
+    assertThat(group.counts).containsEntry("read", 3);
+
+    read(10);
+    assertThat(group.counts).containsEntry("read", 13);
+  }
+
+  @Test
+  void steady_reads_keep_no_heartbeat_from_the_other_follower() {
+    for (int i = 0; i < 30; i++) {
+      read(1);
+      pass(100);
+      assertThat(group.all()).allMatch(member -> member.node.leader().isPresent());
+    }
+  }
+}
