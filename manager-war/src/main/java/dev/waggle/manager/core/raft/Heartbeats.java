@@ -31,6 +31,7 @@ final class Heartbeats {
   private final Outbox outbox;
   private final ToLongFunction<String> held;
   private final long interval;
+  private final long idleInterval;
   private final long began;
 
   /** For each reachable member, the newest read round that it answered. */
@@ -51,6 +52,7 @@ final class Heartbeats {
     this.held = held;
     this.began = now;
     this.interval = replica.member().tuning().resendInterval().toMillis();
+    this.idleInterval = replica.member().tuning().idleIntervalMillis();
     replica.voters().forEach(voter -> answeredAt.put(voter, now));
   }
 
@@ -72,13 +74,32 @@ final class Heartbeats {
   }
 
   void tick(long now) {
-    if (now - sentAt >= interval || readQuorum.isOverdue(now)) {
+    if (now - sentAt >= (isIdle() ? idleInterval : interval) || readQuorum.isOverdue(now)) {
       sendToAll(now);
     }
     if (now - calledAt >= CALLS_EVERY * interval) {
       calledAt = now;
       callUnseen();
     }
+  }
+
+  /** For how long no tick is needed. */
+  long rest(long now) {
+    return isIdle() && !readQuorum.waits() ? sentAt + idleInterval - now : 0;
+  }
+
+  /** Each member has all entries, knows that they are committed, and has answered. */
+  private boolean isIdle() {
+    long last = replica.log().lastAppended();
+    if (sentCommit != last || cutOff.isPresent()) {
+      return false;
+    }
+    for (String id : answeredRound.keySet()) {
+      if (held.applyAsLong(id) != last || answeredAt.getOrDefault(id, 0L) < sentAt) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private void sendToAll(long now) {

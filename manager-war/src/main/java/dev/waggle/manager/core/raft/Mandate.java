@@ -35,6 +35,9 @@ final class Mandate {
 
   private long firstOfTerm;
 
+  /** In the node's time. */
+  private long leaderHeardAt;
+
   /** The node's time. */
   private long time;
 
@@ -131,6 +134,7 @@ final class Mandate {
   }
 
   private void heardLeader(String leader, long commit) {
+    leaderHeardAt = time;
     crawling.heard(log.currentTerm(), commit);
     elections.follow(now, leader);
     awaited.anyOf(List.of(leader), time);
@@ -168,6 +172,17 @@ final class Mandate {
       reachabilityChanged();
     }
     heartbeats.ifPresentOrElse(this::tickAsLeader, () -> tickAsFollower(sinceTick));
+  }
+
+  /** See {@link RaftNode#restsUntil}. A follower counts on a heartbeat to wake it before that. */
+  long restsUntil() {
+    if (heartbeats.isPresent()) {
+      return time + heartbeats.get().rest(now);
+    }
+    boolean idle = elections.leader().isPresent() && log.commitIndex() == log.lastAppended();
+    return idle
+        ? leaderHeardAt + replica.member().tuning().idleIntervalMillis() + ElectionTimer.TICK
+        : time;
   }
 
   private void tickAsFollower(long sinceTick) {

@@ -62,7 +62,12 @@ public final class RaftNode {
     settle(now);
   }
 
-  /** Time passes; call it at least every 50 ms. */
+  /** Until then an idle member needs no tick, unless an event comes; may lie in the past. */
+  public long restsUntil() {
+    return mandate.restsUntil();
+  }
+
+  /** Time passes; call it at least every 50 ms, except while it {@linkplain #restsUntil rests}. */
   public void tick(long now) {
     proposals.tick(now, this::answersIn);
     mandate.tick(now);

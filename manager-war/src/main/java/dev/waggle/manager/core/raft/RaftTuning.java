@@ -8,7 +8,8 @@ import java.time.Duration;
  *
  * @param snapshotEntries a snapshot is made after so many entries (or 16 MB of payload)
  * @param slowFollowerEntries so many entries (at most 4 MB) stay in the log behind a snapshot
- * @param resendInterval between two heartbeats of a leader; also the unit of repeating
+ * @param resendInterval between two heartbeats of a leader that is not idle; also the unit of
+ *     repeating
  * @param silence a leader unheard, or a majority unanswered, for so long is lost
  * @param joinTimeout how long a first connection waits for others to answer
  * @param proposalTimeout when the outcome of a change of the voters becomes unknown, and that of a
@@ -41,5 +42,13 @@ public record RaftTuning(
     if (resendInterval.multipliedBy(4).compareTo(silence) > 0) {
       throw new IllegalArgumentException("silence < 4 * resendInterval: " + silence);
     }
+  }
+
+  /**
+   * Between two heartbeats of an idle leader. A third of the silence would count as a pause, and
+   * lengthen the timeout.
+   */
+  long idleIntervalMillis() {
+    return Math.max(resendInterval.toMillis(), silence.toMillis() / 5);
   }
 }

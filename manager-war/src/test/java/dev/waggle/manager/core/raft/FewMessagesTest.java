@@ -73,4 +73,26 @@ class FewMessagesTest {
       assertThat(group.all()).allMatch(member -> member.node.leader().isPresent());
     }
   }
+
+  @Test
+  void an_idle_group_beats_and_ticks_seldom() {
+    group.all().forEach(member -> member.ticks = 0);
+    pass(30_000);
+
+    assertThat(asked).hasSize(2 * 100);
+    for (SimulatedGroup.Member member : group.all()) {
+      assertThat(member.ticks).isLessThanOrEqualTo(2 * 100);
+      assertThat(member.node.status(Duration.ZERO, Optional.empty()).silenceLimit())
+          .isEqualTo(RaftTuning.DEFAULT.silence());
+    }
+  }
+
+  @Test
+  void followers_learn_of_a_commit_at_the_short_interval() {
+    for (int i = 0; i < 10; i++) {
+      group.write(leader());
+      pass(175);
+      group.checkAgreement();
+    }
+  }
 }

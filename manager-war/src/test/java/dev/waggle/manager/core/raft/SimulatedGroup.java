@@ -48,6 +48,11 @@ final class SimulatedGroup {
 
     private long forcesBeforeStep;
     int installs;
+    int ticks;
+
+    /** An event has come since its last tick. */
+    private boolean woken;
+
     final TreeMap<Long, String> state = new TreeMap<>();
     Leadership leadership = new Leadership.NoLeader();
 
@@ -292,7 +297,9 @@ final class SimulatedGroup {
         25,
         () -> {
           if (member.up && member.starts == start) {
-            tick(member, start);
+            if (member.woken || now >= member.node.restsUntil()) {
+              tick(member, start);
+            }
             tickLater(member, start);
             if (starving > 0 && now >= member.standsUntil && random.nextInt(20) == 0) {
               member.standsUntil = now + random.nextLong(starving);
@@ -304,6 +311,8 @@ final class SimulatedGroup {
   private void tick(Member member, int start) {
     if (member.standsUntil <= now) {
       event(member, start, () -> member.node.tick(now));
+      member.woken = false;
+      member.ticks++;
     }
   }
 
@@ -328,6 +337,7 @@ final class SimulatedGroup {
       return;
     }
     try {
+      member.woken = true;
       member.forcesBeforeStep = member.disk.forces();
       what.run();
       member.node.flush(now);

@@ -162,7 +162,7 @@ public final class RunningRaft extends GuardedRaft {
   @Override
   protected void processQueue() {
     try {
-      resend_interval = untilTick(tickedAt, now());
+      resend_interval = Math.max(untilTick(tickedAt, now()), node.restsUntil() - now());
       super.processQueue();
       if (!running) {
         end("closed");
@@ -245,6 +245,10 @@ public final class RunningRaft extends GuardedRaft {
   @Override
   public void stop() {
     running = false;
-    thread.ifPresent(own -> Threads.join(Duration.ofSeconds(10), own));
+    thread.ifPresent(
+        own -> {
+          processing_queue.offer(new Queued((resting, now) -> {})); // wakes it
+          Threads.join(Duration.ofSeconds(10), own);
+        });
   }
 }
