@@ -39,7 +39,8 @@ import org.jgroups.JChannel;
 /**
  * A member of the replicated log, from open to close. All methods may be called from any thread and
  * return at once, except {@link #open}, {@link #forceNewCluster} and {@link #close}. Futures are
- * completed on a thread of the group that may be used for short work.
+ * completed on a thread of the group that may be used for short work. For proposals and reads that
+ * is the Raft thread, which saves a wake-up: their callbacks must only hand over.
  */
 public final class RaftGroup implements AutoCloseable {
   /** The largest payload of one entry. */
@@ -220,7 +221,7 @@ public final class RaftGroup implements AutoCloseable {
       throw new IllegalArgumentException("payload of " + payload.length + " bytes");
     }
     byte[] copy = payload.clone();
-    return ask((node, now, done) -> node.propose(now, term, copy, done));
+    return askDirectly((node, now, done) -> node.propose(now, term, copy, done));
   }
 
   /**
@@ -229,12 +230,12 @@ public final class RaftGroup implements AutoCloseable {
    * this member does not lead or no majority confirms it.
    */
   public CompletableFuture<Long> readIndex() {
-    return ask((node, now, done) -> node.read(done));
+    return askDirectly((node, now, done) -> node.read(done));
   }
 
   /** The same, which fails if this member does not lead in {@code term}, of all terms. */
   public CompletableFuture<Long> readIndex(long term) {
-    return ask((node, now, done) -> node.read(term, done));
+    return askDirectly((node, now, done) -> node.read(term, done));
   }
 
   /**
@@ -297,7 +298,7 @@ public final class RaftGroup implements AutoCloseable {
     return raft.status();
   }
 
-  /** How long ago the Raft thread last let time pass; it does so 25 times a second. */
+  /** How long ago the Raft thread last let time pass; it does so thrice a second or more. */
   public Duration sinceLastStep() {
     return raft.sinceLastStep();
   }
@@ -337,6 +338,10 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   private <T> CompletableFuture<T> ask(Request<T> request) {
+    return askDirectly(request).thenApplyAsync(result -> result, answering());
+  }
+
+  private <T> CompletableFuture<T> askDirectly(Request<T> request) {
     FutureCallback<T> done = new FutureCallback<>();
     RunningRaft.Event event =
         new RunningRaft.Event() {
@@ -354,7 +359,7 @@ public final class RaftGroup implements AutoCloseable {
     if (!raft.tryEvent(event)) {
       event.dropped();
     }
-    return done.thenApplyAsync(result -> result, answering());
+    return done;
   }
 
   private Executor answering() {
