@@ -10,9 +10,13 @@ import org.jgroups.util.MaxOneThreadPerSender;
  * to the thread pool, because joins and merges wait for other messages.
  */
 final class DirectDelivery extends MaxOneThreadPerSender {
+  static boolean takes(Message message) {
+    return RaftProtocol.carries(message) || message.getHeader(SilenceDetector.ID) != null;
+  }
+
   @Override
   public boolean process(Message message, boolean oob) {
-    if (!RaftProtocol.carries(message) && message.getHeader(SilenceDetector.ID) == null) {
+    if (!takes(message)) {
       return super.process(message, oob);
     }
     TpHeader header = message.getHeader(tp_id);

@@ -15,10 +15,10 @@ import org.jgroups.protocols.PerDestinationBundler;
 final class RaftBundler extends PerDestinationBundler {
   private boolean stopped;
 
-  /** Appends and their answers need no sender of their own: each connection has one. */
+  /** Appends, their answers and heartbeats need no sender of their own: each connection has one. */
   @Override
   public void send(Message message) throws Exception {
-    if (!RaftProtocol.carries(message) || !((RaftTransport) transport).sendAtOnce(message)) {
+    if (!DirectDelivery.takes(message) || !((RaftTransport) transport).sendAtOnce(message)) {
       enqueue(message);
     }
   }

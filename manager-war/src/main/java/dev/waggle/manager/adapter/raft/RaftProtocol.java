@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftProtocol extends Protocol {
   /** Part of each message, as released managers know it. */
-  private static final short ID = 1521;
+  static final short ID = 1521;
 
   static {
     RaftMessageHeader.register();

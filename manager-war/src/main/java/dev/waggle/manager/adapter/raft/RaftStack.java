@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jgroups.JChannel;
-import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UNICAST3;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
@@ -60,7 +59,7 @@ final class RaftStack implements AutoCloseable {
         new JChannel(
             tcp,
             discovery,
-            new MERGE3().setMinInterval(500).setMaxInterval(1500),
+            new SplitDetector(() -> running.status().voters()),
             new SilenceDetector(tcp, verification, () -> running.status().silenceLimit())
                 .setTimeout(config.tuning().silence().toMillis())
                 .setInterval(300),

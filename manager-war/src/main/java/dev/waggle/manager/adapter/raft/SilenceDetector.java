@@ -4,17 +4,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jgroups.Address;
+import org.jgroups.EmptyMessage;
+import org.jgroups.Message;
 import org.jgroups.conf.ClassConfigurator;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.VERIFY_SUSPECT2;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Also tells the transport which members are silent. The library excludes only members that the
  * coordinator does not hear: two members that are cut off from each other can stay in one view. Its
  * time limit suits a quiet machine, and so does the one for the answer of a suspect; both grow with
  * the time that this member waits for others at the moment.
+ *
+ * <p>Any message counts as a sign of life, also for released managers. So a member that gets Raft's
+ * messages is sent no heartbeats.
  */
 public final class SilenceDetector extends FD_ALL3 {
   static final short ID = 1523;
@@ -29,6 +36,7 @@ public final class SilenceDetector extends FD_ALL3 {
   private final VERIFY_SUSPECT2 verification;
   private final Supplier<Duration> limit;
   private final Map<Address, Long> silentSince = new ConcurrentHashMap<>();
+  private final Map<Address, Long> sentAt = new ConcurrentHashMap<>();
 
   SilenceDetector(RaftTransport transport, VERIFY_SUSPECT2 verification, Supplier<Duration> limit) {
     this.transport = transport;
@@ -41,8 +49,36 @@ public final class SilenceDetector extends FD_ALL3 {
     Runnable checker = super.createTimeoutChecker();
     return () -> {
       verification.setTimeout(ANSWER * limit.get().toMillis() / getTimeout());
+      sendHeartbeats();
       checker.run();
     };
+  }
+
+  /** The checker sends them, which saves a timer. */
+  @Override
+  protected void startHeartbeatSender() {}
+
+  private void sendHeartbeats() {
+    List<Address> all;
+    synchronized (this) {
+      all = List.copyOf(members);
+    }
+    // More than one interval, because an idle leader's heartbeats are as far apart.
+    long lately = System.nanoTime() - TimeUnit.MILLISECONDS.toNanos(interval * 7 / 6);
+    for (Address member : all) {
+      if (!member.equals(local_addr) && sentAt.getOrDefault(member, lately) - lately <= 0) {
+        down_prot.down(new EmptyMessage(member).putHeader(id, new HeartbeatHeader()));
+        num_heartbeats_sent++;
+      }
+    }
+  }
+
+  @Override
+  public @Nullable Object down(Message message) {
+    if (RaftProtocol.carries(message)) {
+      sentAt.put(message.dest(), System.nanoTime());
+    }
+    return super.down(message);
   }
 
   @Override
@@ -60,6 +96,7 @@ public final class SilenceDetector extends FD_ALL3 {
   protected void retainKeys(List<Address> members) {
     super.retainKeys(members);
     silentSince.keySet().retainAll(members);
+    sentAt.keySet().retainAll(members);
   }
 
   @Override

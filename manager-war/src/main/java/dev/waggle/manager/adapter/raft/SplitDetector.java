@@ -1,0 +1,72 @@
+package dev.waggle.manager.adapter.raft;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.jgroups.Address;
+import org.jgroups.PhysicalAddress;
+import org.jgroups.View;
+import org.jgroups.ViewId;
+import org.jgroups.conf.ClassConfigurator;
+import org.jgroups.protocols.MERGE3;
+import org.jgroups.raft.util.Utils;
+import org.jgroups.util.TimeScheduler;
+
+/**
+ * The library's search for other views to merge with. A search costs three messages for each
+ * member, so most are skipped while nothing hints at a split: no new view, no voter that is missing
+ * from it, and no member that reports another one.
+ */
+public final class SplitDetector extends MERGE3 {
+  /** After a hint so many turns search. Then one in so many does, for a split without a hint. */
+  static final int TURNS = 10;
+
+  private final Supplier<List<String>> voters;
+  private final AtomicLong calmTurns = new AtomicLong();
+
+  SplitDetector(Supplier<List<String>> voters) {
+    this.voters = voters;
+    id = ClassConfigurator.getProtocolId(MERGE3.class); // as released managers know it
+    setMinInterval(500).setMaxInterval(1500);
+  }
+
+  /** Called with each view. */
+  @Override
+  protected synchronized void startInfoSender() {
+    stopInfoSender();
+    calmTurns.set(0);
+    info_sender_future = timer.scheduleWithDynamicInterval(new Turns(), false);
+  }
+
+  private final class Turns implements TimeScheduler.Task {
+    @Override
+    public void run() {
+      turn();
+    }
+
+    @Override
+    public long nextInterval() {
+      return ((TimeScheduler.Task) info_sender).nextInterval();
+    }
+  }
+
+  void turn() {
+    if (!view.getMembers().stream().map(Utils::extractRaftId).toList().containsAll(voters.get())) {
+      calmTurns.set(0);
+    }
+    long calm = calmTurns.incrementAndGet();
+    if (calm < TURNS || calm % TURNS == 0) {
+      sendInfo();
+    }
+  }
+
+  /** A member that was frozen has a complete view, though the others have excluded it. */
+  @Override
+  protected void addInfo(Address sender, ViewId its, String name, PhysicalAddress address) {
+    super.addInfo(sender, its, name, address);
+    View own = view;
+    if (own != null && !own.getViewId().equals(its) && calmTurns.getAndSet(0) >= TURNS) {
+      sendInfo();
+    }
+  }
+}
