@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -37,11 +38,19 @@ public final class ListedCertificates {
   private final Map<X509Certificate, Optional<NodeId>> subjects =
       Collections.synchronizedMap(new WeakHashMap<>());
 
-  /** Each ping and each open connection asks once a second. Replaced when an answer may differ. */
+  private final Set<Runnable> removalListeners = ConcurrentHashMap.newKeySet();
+
+  /** Each ping asks. Replaced when an answer may differ. */
   private volatile Map<X509Certificate, Listing> listings = noListings();
 
   private static Map<X509Certificate, Listing> noListings() {
     return Collections.synchronizedMap(new WeakHashMap<>());
+  }
+
+  /** See {@link Certificates#onRemoval}. */
+  public Runnable onRemoval(Runnable listener) {
+    removalListeners.add(listener);
+    return () -> removalListeners.remove(listener);
   }
 
   /** The newest state; an empty one on a worker. */
@@ -51,6 +60,11 @@ public final class ListedCertificates {
     told = state;
     if (state.nodes() != before.nodes() || !state.cluster().equals(before.cluster())) {
       listings = noListings(); // after the state, so that no outdated answer gets in
+    }
+    if (before.cluster().isEmpty()
+        || (before.nodes() != state.nodes()
+            && !before.nodes().stream().allMatch(node -> state.nodes().contains(node.id())))) {
+      removalListeners.forEach(Runnable::run);
     }
     if (parsed.size() > state.nodes().size()) {
       parsed.keySet().removeIf(id -> !state.nodes().contains(id));

@@ -24,6 +24,11 @@ record ShownCertificates(NodeRuntime runtime) implements Certificates {
   }
 
   @Override
+  public Runnable onRemoval(Runnable listener) {
+    return runtime.listed().onRemoval(listener);
+  }
+
+  @Override
   public BooleanSupplier stillTrusted(List<X509Certificate> chain) {
     return new BooleanSupplier() {
       /** None at first: a handshake that resumes a session looks at no root. */

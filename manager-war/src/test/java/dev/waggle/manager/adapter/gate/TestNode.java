@@ -23,11 +23,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -76,6 +78,8 @@ public final class TestNode implements AutoCloseable {
   public final FakeLeaders leaders = new FakeLeaders();
   public final Set<String> formerManagers = ConcurrentHashMap.newKeySet();
   public final Map<String, Certificates.Listing> unlisted = new ConcurrentHashMap<>();
+
+  private final List<Runnable> removalListeners = new CopyOnWriteArrayList<>();
   public final FakeClients clients = new FakeClients();
   public final Gate gate;
   public volatile Optional<String> swarm = Optional.empty();
@@ -115,6 +119,12 @@ public final class TestNode implements AutoCloseable {
                   @Override
                   public Worth of(X509Certificate shown) {
                     return worth;
+                  }
+
+                  @Override
+                  public Runnable onRemoval(Runnable listener) {
+                    removalListeners.add(listener);
+                    return () -> removalListeners.remove(listener);
                   }
 
                   @Override
@@ -163,5 +173,11 @@ public final class TestNode implements AutoCloseable {
         Files.deleteIfExists(file);
       }
     }
+  }
+
+  /** That node is removed from the swarm. */
+  public void remove(String nodeId) {
+    unlisted.put(nodeId, Certificates.Listing.NO_NODE);
+    removalListeners.forEach(Runnable::run);
   }
 }

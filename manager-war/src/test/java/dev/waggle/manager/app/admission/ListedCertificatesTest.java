@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -182,5 +183,21 @@ class ListedCertificatesTest {
     known.told(clusterWith(aManager()));
 
     assertThat(known.worth(shown)).isEqualTo(Worth.FORGOTTEN);
+  }
+
+  @Test
+  void listeners_hear_of_the_first_state_and_of_removals_only() {
+    AtomicInteger calls = new AtomicInteger();
+    Runnable unsubscribe = known.onRemoval(calls::incrementAndGet);
+    known.told(state);
+    known.told(clusterWith(Clusters.cluster(), aManager(), node("w1"), node("w2")));
+    assertThat(calls).hasValue(1);
+
+    known.told(clusterWith(Clusters.cluster(), aManager(), node("w2"), node("w3")));
+    assertThat(calls).hasValue(2);
+
+    unsubscribe.run();
+    known.told(state);
+    assertThat(calls).hasValue(2);
   }
 }

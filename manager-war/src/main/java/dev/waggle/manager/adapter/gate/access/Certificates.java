@@ -37,6 +37,15 @@ public interface Certificates {
   }
 
   /**
+   * Calls the listener, on any thread, whenever a node may have been removed.
+   *
+   * @return what ends the calls
+   */
+  default Runnable onRemoval(Runnable listener) {
+    return () -> {};
+  }
+
+  /**
    * Whether the root of a chain that a handshake has let in is still trusted; asked for each
    * request of that connection, on its thread. Where roots never change it is.
    */

@@ -12,8 +12,7 @@ import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.RejectedExecutionException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,6 @@ public final class KeyGuard {
       AgentDirectory.UNLISTED_REFUSAL
           + ": if no manager does, run \"docker swarm leave --force\" on the node and join it again";
 
-  private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final AttributeKey<@Nullable Shown> SHOWN = AttributeKey.valueOf("shown");
 
   private record Shown(X509Certificate certificate, String header) {}
@@ -95,17 +93,23 @@ public final class KeyGuard {
   /** Calls back once the node is removed: an idle connection would keep its member's place. */
   public static void watch(
       Channel channel, Caller caller, Certificates certificates, Runnable removed) {
-    Runnable poll =
+    Runnable check =
         () -> {
           if (checked(channel, caller, certificates) instanceof Caller.Unlisted gone
               && gone.absent()) {
             removed.run();
           }
         };
-    // At the same instant for all connections: thousands of them wake the event loop once.
-    long first = POLL_NANOS - Math.floorMod(System.nanoTime(), POLL_NANOS);
-    Future<?> polls =
-        channel.eventLoop().scheduleAtFixedRate(poll, first, POLL_NANOS, TimeUnit.NANOSECONDS);
-    channel.closeFuture().addListener(closed -> polls.cancel(false));
+    Runnable checkOnLoop =
+        () -> {
+          try {
+            channel.eventLoop().execute(check);
+          } catch (RejectedExecutionException e) {
+            // The gate has stopped, and has closed the connection.
+          }
+        };
+    Runnable unsubscribe = certificates.onRemoval(checkOnLoop);
+    channel.closeFuture().addListener(closed -> unsubscribe.run());
+    checkOnLoop.run(); // it may have been removed a moment ago
   }
 }

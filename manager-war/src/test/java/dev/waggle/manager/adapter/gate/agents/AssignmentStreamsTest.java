@@ -15,7 +15,6 @@ import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.TestCa;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
-import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
 import dev.waggle.model.id.ClusterId;
@@ -206,7 +205,7 @@ class AssignmentStreamsTest {
       assertThat(former.get(PATH, FOR_NODE).status()).isEqualTo(404);
     }
     streams.clear();
-    node.unlisted.put(NODE.value(), Certificates.Listing.NO_NODE);
+    node.remove(NODE.value());
     try (Wire removed = Wire.tls(address, ca.worker(NODE.value()))) {
       assertThat(removed.get(PATH).text()).startsWith("server one");
     }

@@ -204,7 +204,7 @@ class ClusterListenerTest {
     SSLContext who = ca.worker("node7");
     try (Wire idle = as(who)) {
       assertThat(idle.post("/waggle/v1/agent/x", "x".repeat(70_000)).status()).isEqualTo(200);
-      node.unlisted.put("node7", Listing.NO_NODE);
+      node.remove("node7");
       try (Wire wire = as(who)) {
         assertThat(wire.post("/waggle/v1/agent/x", "x".repeat(70_000)).status()).isEqualTo(413);
       }
