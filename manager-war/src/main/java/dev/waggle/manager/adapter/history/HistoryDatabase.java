@@ -154,6 +154,10 @@ final class HistoryDatabase implements AutoCloseable {
     change(em -> em.createNativeQuery("checkpoint").executeUpdate());
   }
 
+  void setIdle(boolean idle) {
+    store.setIdle(idle);
+  }
+
   HistoryPage page(HistoryQuery query) {
     Optional<String> swarm = swarmOf(query);
     return swarm.isEmpty()

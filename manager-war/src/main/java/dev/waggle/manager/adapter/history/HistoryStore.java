@@ -31,6 +31,9 @@ sealed interface HistoryStore {
   /** Throws if something that was committed has been lost since. */
   default void requireIntact() {}
 
+  /** Whether nothing is being written, so that work in the background can wait. */
+  default void setIdle(boolean idle) {}
+
   /** Keeps other writers out until the transaction ends. */
   default void lock(EntityManager em) {}
 
@@ -40,6 +43,11 @@ sealed interface HistoryStore {
   /** H2, in a file that no other process has open. */
   final class Embedded implements HistoryStore {
     private static final Logger LOG = System.getLogger(Embedded.class.getName());
+
+    /** H2's default. Its writer wakes three times in each delay, also with nothing to write. */
+    private static final int WRITE_DELAY_MILLIS = 500;
+
+    private static final int IDLE_DELAY_MILLIS = 15_000;
 
     // Not by URL: the driver that the server brings would answer to it, too.
     private final JdbcDataSource source = new JdbcDataSource();
@@ -73,6 +81,13 @@ sealed interface HistoryStore {
         }
       } catch (SQLException e) {
         throw new PersistenceException(e);
+      }
+    }
+
+    @Override
+    public synchronized void setIdle(boolean idle) {
+      if (file != null) {
+        file.setAutoCommitDelay(idle ? IDLE_DELAY_MILLIS : WRITE_DELAY_MILLIS);
       }
     }
 

@@ -77,7 +77,9 @@ final class HistoryWriter {
     pruning.ifDue(open);
     Duration wait =
         recent.isEmpty() ? Pruning.EVERY : Duration.ofMillis(RecentWrites.CHECKPOINT_MILLIS);
+    open.setIdle(recent.isEmpty());
     pending = queue.take(BATCH_ROWS, wait.toMillis(), GATHERED_MILLIS);
+    open.setIdle(false);
     history.requireUnsuspected();
     writePending(open);
     recent.checkIfDue(open);
