@@ -101,6 +101,7 @@ final class ManagerNode implements AutoCloseable {
             new LeaderStore(current, membership.peers()),
             current::stale,
             membership.lifecycle()::local);
+    current.onSessionsChanged(console.port()::sessionsChanged);
     this.gate =
         new Gate(
             new GateConfig(

@@ -9,7 +9,7 @@ import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
-import dev.waggle.node.Threads;
+import dev.waggle.node.Recheck;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
@@ -19,9 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -55,8 +52,7 @@ public final class ConsolePort implements AutoCloseable {
   private final Supplier<Gate> gate;
   private final KnownSessions sessions;
   private final ConsoleCertificate certificate;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(task -> Threads.daemon("waggle-console", task));
+  private final Recheck thread = new Recheck("waggle-console", this::poll);
   private volatile Optional<ConsoleTls> tls = Optional.empty();
   private Optional<InetSocketAddress> bound = Optional.empty();
   private int idlePolls;
@@ -80,11 +76,19 @@ public final class ConsolePort implements AutoCloseable {
   /** Follows the sessions from now on. The server must answer already. */
   public synchronized void start() {
     if (!closed) {
-      thread.scheduleWithFixedDelay(this::poll, 0, 1, TimeUnit.SECONDS);
+      thread.start();
     }
   }
 
-  synchronized void poll() {
+  /** Does not block. */
+  public void sessionsChanged() {
+    thread.wake();
+  }
+
+  /**
+   * Returns whether there is nothing to watch: sessions and certificates expire without an event.
+   */
+  synchronized boolean poll() {
     kept.retry();
     try {
       if (sessions.all().findAny().isPresent()) {
@@ -104,6 +108,7 @@ public final class ConsolePort implements AutoCloseable {
       }
       trouble = now;
     }
+    return bound.isEmpty() && trouble.isEmpty();
   }
 
   /**
@@ -124,6 +129,7 @@ public final class ConsolePort implements AutoCloseable {
       LOG.log(
           Level.INFO,
           "the console listens on " + bound.get().getHostString() + ":" + bound.get().getPort());
+      thread.wake();
     }
     return new Listening(bound.get(), tls.map(ConsoleTls::fingerprint));
   }
@@ -219,6 +225,6 @@ public final class ConsolePort implements AutoCloseable {
   @Override
   public synchronized void close() {
     closed = true;
-    thread.shutdownNow();
+    thread.close();
   }
 }

@@ -66,6 +66,7 @@ public final class CurrentManager
   private static final long ANSWER_SECONDS = 6;
   private final Supplier<LocalStatus> status;
   private final NodeFacts facts;
+  private volatile Runnable sessionsListener = () -> {};
   private volatile Optional<ManagerRuntime> part = Optional.empty();
 
   private volatile CompletableFuture<Void> nextChange = new CompletableFuture<>();
@@ -77,6 +78,7 @@ public final class CurrentManager
 
   public void opened(ManagerRuntime opened) {
     part = Optional.of(opened);
+    sessionsChanged();
     leadershipChanged();
   }
 
@@ -115,6 +117,16 @@ public final class CurrentManager
   /** The voters that the state seats may have changed. */
   public void checkRoles() {
     part.ifPresent(ManagerRuntime::checkRoles);
+  }
+
+  /** Sets the one listener, which must not block. */
+  public void onSessionsChanged(Runnable listener) {
+    sessionsListener = listener;
+  }
+
+  /** The console's sessions in the state may have changed. */
+  public void sessionsChanged() {
+    sessionsListener.run();
   }
 
   /** The leader may have changed. */

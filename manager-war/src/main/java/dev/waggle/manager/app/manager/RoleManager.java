@@ -7,15 +7,12 @@ import dev.waggle.manager.core.cluster.RoleStep;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.node.Threads;
+import dev.waggle.node.Recheck;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -27,7 +24,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class RoleManager implements AutoCloseable {
   private static final Logger LOG = System.getLogger(RoleManager.class.getName());
-  private static final long AGAIN_MILLIS = 1_000;
+
   private static final long STEP_SECONDS = 6;
 
   /** What it works on; no call blocks. */
@@ -50,7 +47,7 @@ final class RoleManager implements AutoCloseable {
 
   private final String self;
   private final Seats seats;
-  private final ScheduledExecutorService thread;
+  private final Recheck thread;
   private final QuorumMargin margin = new QuorumMargin();
 
   /**
@@ -59,26 +56,20 @@ final class RoleManager implements AutoCloseable {
   RoleManager(String self, Seats seats) {
     this.self = self;
     this.seats = seats;
-    ScheduledThreadPoolExecutor one =
-        new ScheduledThreadPoolExecutor(1, task -> Threads.daemon("waggle-roles", task));
-    one.setRemoveOnCancelPolicy(true);
-    this.thread = one;
+    this.thread = new Recheck("waggle-roles", this::work);
   }
 
   void start() {
-    thread.scheduleWithFixedDelay(this::work, 0, AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+    thread.start();
   }
 
   /** Something changed; does not block. */
   void check() {
-    try {
-      thread.execute(this::work);
-    } catch (RejectedExecutionException e) {
-      LOG.log(Level.DEBUG, "skipping the reconciliation of roles: the manager has stopped");
-    }
+    thread.wake();
   }
 
-  private void work() {
+  /** Returns false while it waits for something that no event tells, such as a reachable voter. */
+  private boolean work() {
     try {
       while (seats.leads()) {
         Optional<RoleStep> step = RoleStep.next(seats.state(), seats.log(), self);
@@ -90,15 +81,14 @@ final class RoleManager implements AutoCloseable {
       }
       if (seats.hasCaughtUp()) {
         margin.notice(seats.log(), self).ifPresent(line -> LOG.log(Level.WARNING, line));
+        return !seats.leads() || RoleStep.unclaimed(seats.state(), seats.log()).isEmpty();
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (ExecutionException | TimeoutException e) {
       LOG.log(Level.INFO, "cannot change the set of managers, retrying: " + e);
-    } catch (RuntimeException | Error e) {
-      // An error, too: what throws is not scheduled again.
-      LOG.log(Level.ERROR, "cannot reconcile manager roles", e);
     }
+    return false;
   }
 
   private void carryOut(RoleStep step)
@@ -120,6 +110,6 @@ final class RoleManager implements AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdownNow();
+    thread.close();
   }
 }

@@ -25,6 +25,7 @@ record LogWatcher(
   @Override
   public void leadershipChanged() {
     runtime.current().leadershipChanged();
+    runtime.current().checkRoles();
   }
 
   @Override
@@ -33,11 +34,15 @@ record LogWatcher(
     history.applied(entry);
     events.applied(entry);
     if (changes(entry, ObjectKind.NODE)) {
-      runtime.current().checkRoles();
       stateChanged.run();
       leadershipChanged(); // a leader counts as known only with its address
     } else if (changes(entry, ObjectKind.CLUSTER)) {
       stateChanged.run();
+    } else if (entry.events().isEmpty()) {
+      runtime.current().checkRoles(); // it may be a list of voters
+    }
+    if (changes(entry, ObjectKind.CONSOLE_SESSION)) {
+      runtime.current().sessionsChanged();
     }
   }
 
@@ -50,6 +55,7 @@ record LogWatcher(
     runtime.listed().told(state);
     history.restored(state);
     events.restored(state);
+    runtime.current().sessionsChanged();
     stateChanged.run();
   }
 

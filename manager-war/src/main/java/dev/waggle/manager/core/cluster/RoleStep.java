@@ -46,14 +46,19 @@ public sealed interface RoleStep {
     if (state.cluster().isEmpty()) {
       return Optional.empty(); // the founder votes before its node is written
     }
+    List<String> unclaimed = unclaimed(state, log);
+    return demoted(state, log)
+        .or(() -> eviction(unclaimed, log, self))
+        .or(() -> handOver(unclaimed, log, self));
+  }
+
+  /** The voters that no node of the state claims. */
+  static List<String> unclaimed(ClusterState state, LogMembers log) {
     Set<String> seated =
         state.nodes().stream()
             .flatMap(node -> node.bookkeeping().raftId().stream())
             .collect(Collectors.toSet());
-    List<String> unclaimed = log.voters().stream().filter(id -> !seated.contains(id)).toList();
-    return demoted(state, log)
-        .or(() -> eviction(unclaimed, log, self))
-        .or(() -> handOver(unclaimed, log, self));
+    return log.voters().stream().filter(id -> !seated.contains(id)).toList();
   }
 
   private static Optional<RoleStep> demoted(ClusterState state, LogMembers log) {

@@ -37,17 +37,19 @@ import java.util.OptionalLong;
 public final class NodeStepper {
   private final LocalNode node;
   private final StateWatch stateWatch;
+  private final Renewal renewal;
   private final Flows flows;
 
   public NodeStepper(NodeFacts facts) {
     this.node = new LocalNode(facts);
     this.stateWatch = new StateWatch(node);
+    this.renewal = new Renewal(node);
     this.flows =
         new Flows(
             node,
             List.of(
                 stateWatch,
-                new Renewal(node),
+                renewal,
                 new EpochWatch(node),
                 new AddressWatch(node),
                 new HostWatch(node)));
@@ -68,6 +70,9 @@ public final class NodeStepper {
       flows.failed(failed.job(), failed.cause());
     } else if (event instanceof NodeEvent.StateChanged) {
       flows.wake(stateWatch);
+      if (renewal.stateChanged()) {
+        flows.wake(renewal);
+      }
     }
     return flows.advance();
   }

@@ -31,7 +31,12 @@ import java.util.Optional;
  */
 final class Renewal implements Flows.Watch {
   private static final Duration PERIOD = Duration.ofMillis(250);
-  private static final Duration IDLE_MANAGER = Duration.ofSeconds(1);
+  private static final Duration MANAGER = Duration.ofSeconds(1);
+  private static final Duration IDLE_MANAGER = Duration.ofSeconds(5);
+
+  /** The agent learns of a change later than the log, and tells it only by a file. */
+  private static final Duration AFTER_CHANGE = Duration.ofSeconds(30);
+
   private static final Duration FENCE_PERIOD = Duration.ofSeconds(2);
 
   /** Failed rounds, half a minute: a swarm that starts after a long time needs some. */
@@ -48,6 +53,7 @@ final class Renewal implements Flows.Watch {
   private Optional<Validity> held = Optional.empty();
   private Optional<NodeIdentity> readFor = Optional.empty();
   private long fenceDueNanos;
+  private long idleFromNanos;
   private double chance;
   private int failedRounds;
   private long overdueAsked;
@@ -63,7 +69,17 @@ final class Renewal implements Flows.Watch {
   @Override
   public Duration period() {
     boolean manages = node.status().identity().flatMap(NodeIdentity::seat).isPresent();
-    return manages && timing.isFarOff(now()) ? IDLE_MANAGER : PERIOD;
+    if (!manages || !timing.isFarOff(now())) {
+      return PERIOD;
+    }
+    return node.isPast(idleFromNanos) && node.facts().hasLeader() ? IDLE_MANAGER : MANAGER;
+  }
+
+  /** A node or the cluster object has changed. Returns whether this watch must be woken for it. */
+  boolean stateChanged() {
+    boolean wasIdle = node.isPast(idleFromNanos);
+    idleFromNanos = node.after(AFTER_CHANGE);
+    return wasIdle;
   }
 
   /** One that forces a new cluster would be told the role that the former epoch meant for it. */

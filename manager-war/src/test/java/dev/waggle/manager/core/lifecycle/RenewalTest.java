@@ -60,10 +60,23 @@ class RenewalTest {
   }
 
   @Test
-  void only_a_manager_with_nothing_to_renew_polls_once_a_second() {
+  void only_a_manager_with_nothing_to_renew_polls_seldom() {
     assertThat(pollsPerSecond(new NodeHarness(WORKER))).isEqualTo(4);
-    assertThat(pollsPerSecond(new NodeHarness(MANAGER))).isOne();
+    assertThat(pollsPerSecond(new NodeHarness(MANAGER))).isZero();
     assertThat(pollsPerSecond(demoted(MANAGER))).isEqualTo(4);
+  }
+
+  @Test
+  void a_change_of_the_state_makes_a_manager_poll_each_second_for_a_while() {
+    NodeHarness node = new NodeHarness(MANAGER);
+    node.pass(1);
+    node.churn(0);
+    assertThat(pollsPerSecond(node)).isOne();
+
+    node.pass(30);
+    node.forget();
+    node.pass(10);
+    assertThat(node.jobs(AgentRole.class)).hasSize(2);
   }
 
   /** {@code swarm leave --force; swarm init --cert-expiry 1h} takes less than a second. */

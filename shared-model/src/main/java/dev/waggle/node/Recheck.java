@@ -1,0 +1,70 @@
+package dev.waggle.node;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Runs a check on its own thread: when it is woken, then every second until the check is settled,
+ * and else seldom, in case an event was missed. Thread-safe.
+ */
+public final class Recheck implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(Recheck.class.getName());
+
+  private final Thread thread;
+  private final Semaphore wakes = new Semaphore(0);
+  private volatile boolean closed;
+
+  /**
+   * @param check returns whether it is settled
+   */
+  public Recheck(String name, BooleanSupplier check) {
+    this(name, check, Duration.ofSeconds(1), Duration.ofSeconds(30));
+  }
+
+  Recheck(String name, BooleanSupplier check, Duration soon, Duration seldom) {
+    this.thread = Threads.daemon(name, () -> run(check, soon, seldom));
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  /** The check runs now and once more soon, because an event may come before its effect shows. */
+  public void wake() {
+    wakes.release();
+  }
+
+  private void run(BooleanSupplier check, Duration soon, Duration seldom) {
+    boolean woken = true;
+    try {
+      while (!closed) {
+        Duration pause = isSettled(check) && !woken ? seldom : soon;
+        woken = wakes.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+        woken |= wakes.drainPermits() > 0;
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private boolean isSettled(BooleanSupplier check) {
+    try {
+      return check.getAsBoolean();
+    } catch (RuntimeException | Error e) {
+      LOG.log(Level.ERROR, thread.getName() + " has failed, retrying", e);
+      return false;
+    }
+  }
+
+  /** Does not wait for a check that runs. */
+  @Override
+  public void close() {
+    closed = true;
+    wake(); // the check may swallow the interrupt
+    thread.interrupt();
+  }
+}
