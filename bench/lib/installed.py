@@ -3,29 +3,27 @@
 import glob
 import os
 import shutil
-import subprocess
 import tempfile
 import time
 
+import builds
 from machines import ROOT, CannotRun, eventually, say
 from report import Results
-from swarms import WAGGLE, WaggleSwarm
+from swarms import WaggleSwarm
 
 ARCHIVES = os.path.join(ROOT, "target", "dist", "*.tar.gz")
 EVENT = "start of a member → first answer to `docker node ls`, "
 
 
-def _run(*command: str) -> str:
-    done = subprocess.run(command, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-    if done.returncode != 0:
-        raise CannotRun("%s failed:\n%s" % (" ".join(command), done.stdout))
-    return done.stdout
+def _archives() -> list[str]:
+    """Those for any Java: one with its own would not compare like with like."""
+    return [path for path in glob.glob(ARCHIVES) if "+jre" not in os.path.basename(path)]
 
 
-def _restart(swarm: WaggleSwarm, script: str) -> float:
+def _restart(swarm: WaggleSwarm, build: builds.Build) -> float:
     swarm.kill_manager(1)
     time.sleep(1)
-    swarm.script = script
+    swarm.build = build
     began = time.monotonic()
     swarm.launch(1)
     eventually("an answer to /nodes", lambda: swarm.api(1).answers("/nodes"), every=0.01)
@@ -33,7 +31,7 @@ def _restart(swarm: WaggleSwarm, script: str) -> float:
 
 
 def can_run() -> bool:
-    return bool(glob.glob(ARCHIVES)) and not os.environ.get("WAGGLE_HOME")
+    return bool(_archives()) and not os.environ.get("WAGGLE_HOME")
 
 
 def run(rounds: int) -> Results:
@@ -41,15 +39,15 @@ def run(rounds: int) -> Results:
         raise CannotRun("installed: run make dist first, and do not set WAGGLE_HOME")
     results = Results("an installed node")
     directory = tempfile.mkdtemp(prefix="wbi.")
-    script = os.path.join(directory, "bin", "waggle")
+    unpacked = builds.Build(os.path.join(directory, "lib"))
     classes = None
     try:
-        _run("tar", "-xf", max(glob.glob(ARCHIVES), key=os.path.getmtime), "-C", directory, "--strip-components=1")
-        classes = _run(script, "prepare").split()[-1]
+        builds.run("tar", "-xf", max(_archives(), key=os.path.getmtime), "-C", directory, "--strip-components=1")
+        classes = builds.run(unpacked.script, "prepare").split()[-1]
         with WaggleSwarm(1) as swarm:
             for number in range(rounds):
                 say("installed, round %d of %d" % (number + 1, rounds))
-                checkout, installed = _restart(swarm, WAGGLE), _restart(swarm, script)
+                checkout, installed = _restart(swarm, WaggleSwarm.build), _restart(swarm, unpacked)
                 results.add(EVENT + "from the checkout", "Waggle", checkout)
                 results.add(EVENT + "installed", "Waggle", installed, "s", "no slower")
     finally:

@@ -8,7 +8,7 @@ from api import Refused, service
 from machines import CannotRun, eventually, processor_seconds, resident_megabytes, say
 from report import Results
 from scale import until_running
-from swarms import DockerSwarm, Swarm, WaggleSwarm
+from swarms import PEERS, Swarm, WaggleSwarm
 
 TASKS = 60
 SERVICES = 2000
@@ -19,17 +19,15 @@ IDLE = 10.0
 POLL = 0.05
 
 
-class WaggleTimed(WaggleSwarm):
-    """One node, whose first start is measured."""
+def _single(results: Results, side: type) -> Swarm:
+    """One node. Waggle's first start is measured; Docker's is its engine's."""
+    class Timed(side):
+        def boot(self, host: int) -> None:
+            began = time.monotonic()
+            super().boot(host)
+            _started(results, self, host, "first start, in no swarm → first answer", began)
 
-    def __init__(self, results: Results):
-        super().__init__(1)
-        self.results = results
-
-    def boot(self, host: int) -> None:
-        began = time.monotonic()
-        super().boot(host)
-        _started(self.results, self, host, "first start, in no swarm → first answer", began)
+    return Timed(1) if issubclass(side, WaggleSwarm) else side(1)
 
 
 def _started(results: Results, swarm: Swarm, host: int, event: str, began: float) -> None:
@@ -119,8 +117,8 @@ def run(rounds: int, sides: list[str]) -> Results:
     for number in range(rounds):
         for side in sides:
             say("node, round %d of %d: %s" % (number + 1, rounds, side))
-            with WaggleTimed(results) if side == "waggle" else DockerSwarm(1) as swarm:
+            with _single(results, PEERS[side]) as swarm:
                 one_node(results, swarm)
-            with WaggleSwarm(3) if side == "waggle" else DockerSwarm(3) as swarm:
+            with PEERS[side](3) as swarm:
                 three_managers(results, swarm)
     return results

@@ -18,6 +18,8 @@ class Results:
         self.units = {}
 
     def add(self, event, side, value, unit="s", goal=""):
+        if side not in self.sides:
+            self.sides = (*self.sides, side)
         self.events.setdefault(event, {}).setdefault(side, []).append(value)
         self.units[event] = unit
         self.goals[event] = goal

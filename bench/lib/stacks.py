@@ -7,10 +7,9 @@ import time
 
 from machines import CannotRun, eventually, say
 from report import Results
-from swarms import PEERS, WAGGLE, Swarm
+from swarms import PEERS, Swarm, WaggleSwarm
 
 SMALL, LARGE = 50, 200
-PROGRAMS = {"Waggle": WAGGLE, "Docker": "docker"}
 GROWTH = f"≤ {LARGE // SMALL} times"
 
 # The tasks fit no node: starting containers would take the cores from the side that is still busy.
@@ -53,8 +52,11 @@ def write_project(directory: str) -> None:
 
 def stack(swarm: Swarm, label: str, directory: str, words: str) -> tuple[float, float]:
     """The seconds of a whole command, and the most megabytes that it had resident."""
-    environment = dict(os.environ, DOCKER_HOST="unix://" + swarm.socket(swarm.leader()))
-    command = [PROGRAMS[label], "stack", *words.split()]
+    program, environment = "docker", dict(os.environ)
+    if isinstance(swarm, WaggleSwarm) and label != "Docker":
+        program, environment = swarm.build.script, swarm.build.environment()
+    environment["DOCKER_HOST"] = "unix://" + swarm.socket(swarm.leader())
+    command = [program, "stack", *words.split()]
     with tempfile.TemporaryFile("w+") as errors:
         began = time.monotonic()
         process = subprocess.Popen(

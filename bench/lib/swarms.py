@@ -5,9 +5,10 @@ import shutil
 import tempfile
 
 from api import Api, Refused, service
-from machines import ROOT, CannotRun, Hosts, eventually, kill
+from builds import Build
+from machines import NODE, CannotRun, Hosts, eventually, kill
 
-WAGGLE = os.path.join(ROOT, "bin", "waggle")
+WAGGLE = Build(NODE).script
 
 
 class Swarm:
@@ -131,7 +132,7 @@ def running(api, identity):
 
 class WaggleSwarm(Swarm):
     label = "Waggle"
-    script = WAGGLE
+    build = Build(NODE)
     wrapper: tuple[str, ...] = ()
 
     def __init__(self, size=3, managers=None, prefix="wbw", network="10.63.0"):
@@ -152,10 +153,10 @@ class WaggleSwarm(Swarm):
     def launch(self, host):
         """Starts the node's process and does not wait for anything."""
         os.makedirs(os.path.join(self.directory, str(host)), exist_ok=True)
-        command = [*self.wrapper, self.script, "node", "--data-dir", self.data(host), "--hostname",
+        command = [*self.wrapper, self.build.script, "node", "--data-dir", self.data(host), "--hostname",
                    self.hosts.name(host), *self.options(host)]
         self.processes[host] = self.hosts.start(
-            host, command, dict(os.environ), os.path.join(self.directory, str(host), "out"))
+            host, command, self.build.environment(), os.path.join(self.directory, str(host), "out"))
 
     def boot(self, host):
         self.launch(host)
@@ -213,4 +214,16 @@ class DockerSwarm(Swarm):
         self.hosts.poweron(host)
 
 
-PEERS = {"waggle": WaggleSwarm, "docker": DockerSwarm}
+PEERS: dict[str, type] = {"waggle": WaggleSwarm, "docker": DockerSwarm}
+
+
+def add_side(name: str, other: Build) -> None:
+    class Beside(WaggleSwarm):
+        label = name
+        build = other
+
+        def __enter__(self):
+            other.prepare()  # each time: the cache has room for the class archives of two installations
+            return super().__enter__()
+
+    PEERS[name] = Beside
