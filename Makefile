@@ -12,8 +12,8 @@ RELEASED_DIR = target/released/$(RELEASED)
 ALL_SERVERS = payara,wildfly,liberty
 # Runs the ITs that -Dit.test names, and no other test.
 ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfailsafe.failIfNoSpecifiedTests=false
-# A JDK 21 or newer builds on Payara 7. JAVA=17 builds on Payara 6 all the same.
-DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') -pl ear/dist -am
+# A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither.
+DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7' '-P!runtime') -pl ear/dist -am
 
 .PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
 
@@ -101,7 +101,7 @@ screenshot: ## write docs/console.png, the README's picture (a quarter of an hou
 firefox: ## run the console's tests in Firefox (needs firefox-esr and geckodriver)
 	$(ITS) -Dit.test='ConsoleIT*' -Dwaggle.browser=firefox
 
-dist: ## write the archive, the Debian package and the SBOM to target/dist. JAVA=17 builds them for Java 17 on a newer JDK
+dist: ## write the archive, the Debian package and the SBOM to target/dist; with JDK 25 also those with their own Java. JAVA=17 builds them for Java 17 on a newer JDK
 	$(DIST) package -DskipTests
 
 image: dist ## import the container image waggle:VERSION into the engine that docker uses (needs root and mmdebstrap)
@@ -111,8 +111,8 @@ dist-test: ## install, upgrade, remove and purge the package in a fresh Debian u
 	$(DIST) verify -Dtest='dev.waggle.dist.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=ArchiveIT,DebianIT -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SUITE),-Dwaggle.dist.suite=$(SUITE))
 
-bench: dist ## measure the documented figures on Waggle and on a real Docker swarm (needs dockerd and root)
-	bench/run
+bench: dist ## measure the documented figures on Waggle and on a real Docker swarm, and on the newest archive with its own Java if target/dist has one (needs dockerd and root)
+	bench/run $$(ls -t target/dist/*+jre*.tar.gz 2>/dev/null | sed -n '1s/^/--beside package=/p')
 
 jmh: ## benchmark the scheduler and the reducer at 100,000 tasks. JMH='Scheduler -p tasks=1000' passes arguments
 	# What was compiled without the benchmarks' annotation processor would not be compiled again.

@@ -21,6 +21,10 @@
     <dist.dir>${waggle.root}/target/dist</dist.dir>
     <dist.version>${project.version}${waggle.variant}</dist.version>
     <stage>${project.build.directory}/stage</stage>
+    <runtime.arch>${os.arch}</runtime.arch>
+    <runtime.programs>lib/runtime/bin/**,lib/runtime/lib/jspawnhelper</runtime.programs>
+    <tested.version>${dist.version}</tested.version>
+    <tested.arch>all</tested.arch>
   </properties>
 
   <dependencies>
@@ -102,6 +106,7 @@
                   <arg value="${waggle.maintainer}"/>
                   <arg value="${lit-html.version}"/>
                   <arg value="${waggle.homepage}"/>
+                  <arg value="all"/>
                 </java>
                 <copy file="${stage}/tree/share/doc/waggle/sbom.cdx.json"
                       tofile="${dist.dir}/waggle-${dist.version}.cdx.json" overwrite="true"/>
@@ -113,101 +118,102 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-assembly-plugin</artifactId>
+        <configuration>
+          <descriptors>
+            <descriptor>src/assembly/archive.xml</descriptor>
+          </descriptors>
+          <finalName>waggle-${dist.version}</finalName>
+          <outputDirectory>${dist.dir}</outputDirectory>
+          <appendAssemblyId>false</appendAssemblyId>
+          <attach>false</attach>
+          <tarLongFileMode>posix</tarLongFileMode>
+        </configuration>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>single</goal>
             </goals>
-            <configuration>
-              <descriptors>
-                <descriptor>src/assembly/archive.xml</descriptor>
-              </descriptors>
-              <finalName>waggle-${dist.version}</finalName>
-              <outputDirectory>${dist.dir}</outputDirectory>
-              <appendAssemblyId>false</appendAssemblyId>
-              <attach>false</attach>
-              <tarLongFileMode>posix</tarLongFileMode>
-            </configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
+        <configuration>
+          <deb>${dist.dir}/waggle_${dist.version}_all.deb</deb>
+          <controlDir>${stage}/control</controlDir>
+          <attach>false</attach>
+          <dataSet>
+            <data>
+              <type>directory</type>
+              <src>${stage}/tree</src>
+              <includes>bin/**,${runtime.programs}</includes>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/share/waggle</prefix>
+                <filemode>755</filemode>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>${stage}/tree</src>
+              <includes>lib/**</includes>
+              <excludes>${runtime.programs}</excludes>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/share/waggle</prefix>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>${stage}/tree/share</src>
+              <excludes>waggle/*.service,waggle/*.timer</excludes>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/share</prefix>
+              </mapper>
+            </data>
+            <data>
+              <type>directory</type>
+              <src>src</src>
+              <includes>*.service,*.timer</includes>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/lib/systemd/system</prefix>
+              </mapper>
+            </data>
+            <data>
+              <type>file</type>
+              <src>${stage}/changelog.gz</src>
+              <mapper>
+                <type>perm</type>
+                <prefix>/usr/share/doc/waggle</prefix>
+              </mapper>
+            </data>
+            <data>
+              <type>file</type>
+              <src>src/deb/lintian-overrides</src>
+              <dst>/usr/share/lintian/overrides/waggle</dst>
+            </data>
+            <data>
+              <type>link</type>
+              <linkName>/usr/share/waggle/prometheus</linkName>
+              <linkTarget>lib/prometheus</linkTarget>
+            </data>
+            <data>
+              <type>link</type>
+              <linkName>/usr/bin/waggle</linkName>
+              <linkTarget>../share/waggle/bin/waggle</linkTarget>
+            </data>
+          </dataSet>
+        </configuration>
         <executions>
           <execution>
-            <phase>package</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>jdeb</goal>
             </goals>
-            <configuration>
-              <deb>${dist.dir}/waggle_${dist.version}_all.deb</deb>
-              <controlDir>${stage}/control</controlDir>
-              <attach>false</attach>
-              <dataSet>
-                <data>
-                  <type>directory</type>
-                  <src>${stage}/tree</src>
-                  <includes>bin/**</includes>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/waggle</prefix>
-                    <filemode>755</filemode>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${stage}/tree</src>
-                  <includes>lib/**</includes>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/waggle</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>${stage}/tree/share</src>
-                  <excludes>waggle/*.service,waggle/*.timer</excludes>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>directory</type>
-                  <src>src</src>
-                  <includes>*.service,*.timer</includes>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/lib/systemd/system</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>file</type>
-                  <src>${stage}/changelog.gz</src>
-                  <mapper>
-                    <type>perm</type>
-                    <prefix>/usr/share/doc/waggle</prefix>
-                  </mapper>
-                </data>
-                <data>
-                  <type>file</type>
-                  <src>src/deb/lintian-overrides</src>
-                  <dst>/usr/share/lintian/overrides/waggle</dst>
-                </data>
-                <data>
-                  <type>link</type>
-                  <linkName>/usr/share/waggle/prometheus</linkName>
-                  <linkTarget>lib/prometheus</linkTarget>
-                </data>
-                <data>
-                  <type>link</type>
-                  <linkName>/usr/bin/waggle</linkName>
-                  <linkTarget>../share/waggle/bin/waggle</linkTarget>
-                </data>
-              </dataSet>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -219,10 +225,110 @@
             <include>**/ArchiveIT.java</include>
           </includes>
           <systemPropertyVariables>
-            <waggle.dist.version>${dist.version}</waggle.dist.version>
+            <waggle.dist.version>${tested.version}</waggle.dist.version>
+            <waggle.dist.arch>${tested.arch}</waggle.dist.arch>
+            <waggle.dist.any>${dist.version}</waggle.dist.any>
           </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- One phase after the files for any Java are packed, the same tree gets a Java and is packed again. -->
+    <profile>
+      <id>runtime</id>
+      <activation>
+        <jdk>[25,)</jdk>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <!-- For apt it is above +java21, and rises with each update of the JDK. -->
+        <runtime.version>${project.version}+jre${java.version}</runtime.version>
+        <runtime.name>waggle-${runtime.version}-${runtime.arch}</runtime.name>
+        <tested.version>${runtime.version}</tested.version>
+        <tested.arch>${runtime.arch}</tested.arch>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>runtime</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <java classname="dev.waggle.dist.Stage" fork="true" failonerror="true">
+                      <classpath refid="maven.runtime.classpath"/>
+                      <arg value="${waggle.root}"/>
+                      <arg value="${stage}"/>
+                      <arg value="${runtime.version}"/>
+                      <arg value="${project.build.outputTimestamp}"/>
+                      <arg value="${waggle.maintainer}"/>
+                      <arg value="${lit-html.version}"/>
+                      <arg value="${waggle.homepage}"/>
+                      <arg value="${runtime.arch}"/>
+                    </java>
+                    <copy file="${stage}/tree/share/doc/waggle/sbom.cdx.json"
+                          tofile="${dist.dir}/${runtime.name}.cdx.json" overwrite="true"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>runtime</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <finalName>${runtime.name}</finalName>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <executions>
+              <execution>
+                <id>runtime</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <deb>${dist.dir}/waggle_${runtime.version}_${runtime.arch}.deb</deb>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Debian's name for it. -->
+    <profile>
+      <id>arm64</id>
+      <activation>
+        <os>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <runtime.arch>arm64</runtime.arch>
+      </properties>
+    </profile>
+  </profiles>
 </project>

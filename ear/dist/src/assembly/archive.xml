@@ -12,6 +12,8 @@
       <outputDirectory/>
       <includes>
         <include>bin/**</include>
+        <include>lib/runtime/bin/**</include>
+        <include>lib/runtime/lib/jspawnhelper</include>
       </includes>
       <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
@@ -21,6 +23,8 @@
       <outputDirectory/>
       <excludes>
         <exclude>bin/**</exclude>
+        <exclude>lib/runtime/bin/**</exclude>
+        <exclude>lib/runtime/lib/jspawnhelper</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The licences of all that is shipped: a list, and the texts that the libraries bring. */
@@ -27,12 +28,13 @@ final class Copyright {
 
   private Copyright() {}
 
-  static String list(List<Library> libraries) {
+  static String list(List<Library> libraries, Optional<JavaRuntime> runtime) {
     Map<String, List<Library>> projects = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     libraries.stream()
         .filter(library -> !library.isWaggles())
         .forEach(it -> projects.computeIfAbsent(it.project(), any -> new ArrayList<>()).add(it));
     StringBuilder text = new StringBuilder(HEAD);
+    runtime.map(Copyright::of).ifPresent(text::append);
     projects.forEach(
         (project, parts) -> {
           text.append("\n%s\nLicense: %s\n".formatted(project, parts.get(0).licence()));
@@ -43,6 +45,18 @@ final class Copyright {
           }
         });
     return text.toString();
+  }
+
+  private static String of(JavaRuntime runtime) {
+    return """
+
+        OpenJDK %s, built by %s
+        License: %s
+          %s has some of its modules, unchanged. Its directory legal has the licences and
+          notices, also of what OpenJDK embeds. The sources are at https://github.com/openjdk, and
+          those of this build with its maker.
+        """
+        .formatted(runtime.version(), runtime.vendor(), JavaRuntime.LICENCE, JavaRuntime.PLACE);
   }
 
   /** Each text once, below the jars that have it. */

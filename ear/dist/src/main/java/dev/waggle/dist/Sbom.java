@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 
 /** The SBOM as CycloneDX: each jar as a file with its checksum, and each library once. */
 final class Sbom {
@@ -12,13 +13,15 @@ final class Sbom {
   /**
    * @param others the libraries that are no jar
    */
-  static String of(String version, List<Jar> jars, List<Library> others) {
+  static String of(
+      String version, List<Jar> jars, List<Library> others, Optional<JavaRuntime> runtime) {
     ObjectNode sbom = JsonNodeFactory.instance.objectNode();
     sbom.put("bomFormat", "CycloneDX").put("specVersion", "1.5").put("version", 1);
     ObjectNode waggle = sbom.putObject("metadata").putObject("component");
     waggle.put("type", "application").put("name", "waggle").put("version", version);
     ArrayNode components = sbom.putArray("components");
     ArrayNode contents = sbom.putArray("dependencies");
+    runtime.ifPresent(it -> describe(it, components.addObject()));
     Library.all(jars, others).forEach(library -> describe(library, components.addObject()));
     for (Jar jar : jars) {
       ObjectNode file = components.addObject();
@@ -28,6 +31,14 @@ final class Sbom {
       jar.libraries().forEach(library -> inside.add(library.packageUrl()));
     }
     return sbom.toPrettyString() + "\n";
+  }
+
+  private static void describe(JavaRuntime runtime, ObjectNode component) {
+    component.put("type", "platform").put("bom-ref", JavaRuntime.PLACE).put("name", "openjdk");
+    component.put("version", runtime.version()).put("publisher", runtime.vendor());
+    component.put("purl", "pkg:generic/openjdk@" + runtime.release());
+    component.put("cpe", "cpe:2.3:a:oracle:openjdk:" + runtime.release() + ":*:*:*:*:*:*:*");
+    component.putArray("licenses").addObject().put("expression", JavaRuntime.LICENCE);
   }
 
   private static void describe(Library library, ObjectNode component) {

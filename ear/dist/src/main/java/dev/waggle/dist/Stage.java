@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -27,30 +28,38 @@ import java.util.zip.ZipOutputStream;
  * STAGE/control}.
  *
  * <p>Arguments: the checkout, STAGE, the version, the build's fixed time, the package's maintainer,
- * the version of lit-html, the package's homepage or an empty word.
+ * the version of lit-html, the package's homepage or an empty word, its architecture. Any but
+ * {@code all} gets a {@link JavaRuntime}.
  */
 public final class Stage {
   private final Path checkout;
   private final Path tree;
   private final String version;
   private final LocalDateTime time;
+  private final Optional<JavaRuntime> runtime;
 
-  private Stage(Path checkout, Path tree, String version, LocalDateTime time) {
+  private Stage(
+      Path checkout, Path tree, String version, LocalDateTime time, Optional<JavaRuntime> runtime) {
     this.checkout = checkout;
     this.tree = tree;
     this.version = version;
     this.time = time;
+    this.runtime = runtime;
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
     Path directory = Path.of(arguments[1]);
     LocalDateTime time = OffsetDateTime.parse(arguments[3]).toLocalDateTime();
-    Stage stage = new Stage(Path.of(arguments[0]), directory.resolve("tree"), arguments[2], time);
+    Path tree = directory.resolve("tree");
+    String architecture = arguments[7];
+    Optional<JavaRuntime> runtime =
+        architecture.equals("all") ? Optional.empty() : Optional.of(JavaRuntime.linkInto(tree));
+    Stage stage = new Stage(Path.of(arguments[0]), tree, arguments[2], time, runtime);
     stage.redate("lib/server/launch-micro.jar");
     stage.describeCommands();
     stage.describeLibraries(List.of(Library.of("npm", "lit-html", arguments[5])));
     stage.writeChecksums();
-    stage.writeControl(directory.resolve("control"), arguments[4], arguments[6]);
+    stage.writeControl(directory.resolve("control"), arguments[4], arguments[6], architecture);
     stage.writeChangelog(directory.resolve("changelog.gz"), arguments[4]);
   }
 
@@ -78,26 +87,31 @@ public final class Stage {
   private void describeLibraries(List<Library> others) throws IOException {
     List<Jar> jars = new ArrayList<>();
     for (String file : files(tree)) {
-      if (Jar.isNamedSo(file)) {
+      if (Jar.isNamedSo(file) && !file.startsWith(JavaRuntime.PLACE)) {
         jars.addAll(Jar.read(file, Files.readAllBytes(tree.resolve(file))));
       }
     }
-    write("share/doc/waggle/sbom.cdx.json", Sbom.of(version, jars, others));
-    write("share/doc/waggle/copyright", Copyright.list(Library.all(jars, others)));
+    write("share/doc/waggle/sbom.cdx.json", Sbom.of(version, jars, others, runtime));
+    write("share/doc/waggle/copyright", Copyright.list(Library.all(jars, others), runtime));
     write("share/doc/waggle/notices.gz", Copyright.notices(jars));
   }
 
   /** By these {@code bin/waggle} finds a half-finished upgrade. SHA-256 would slow each start. */
   private void writeChecksums() throws IOException, InterruptedException {
     Path lib = tree.resolve("lib");
+    Files.deleteIfExists(lib.resolve("checksums"));
     write(
         "lib/checksums",
         output(lib, Stream.concat(Stream.of("cksum"), files(lib).stream()).toList()));
   }
 
-  private void writeControl(Path control, String maintainer, String homepage) throws IOException {
+  private void writeControl(Path control, String maintainer, String homepage, String architecture)
+      throws IOException {
     Path sources = checkout.resolve("ear/dist/src/deb");
     String payara = Files.readString(tree.resolve("lib/server/domain.ready")).strip();
+    String anyJava =
+        "default-jre-headless (>= 2:1.%1$d) | java%1$d-runtime-headless | java%1$d-runtime"
+            .formatted(payara.startsWith("6.") ? 17 : 21);
     Map<String, String> values =
         Map.of(
             "@VERSION@",
@@ -109,7 +123,11 @@ public final class Stage {
             "@PAYARA@",
             payara,
             "@JAVA@",
-            payara.startsWith("6.") ? "17" : "21",
+            runtime.isPresent() ? "libc6, libstdc++6, zlib1g" : anyJava,
+            "@ARCHITECTURE@",
+            architecture,
+            "@RUNTIME@",
+            runtime.map(it -> ",\n and its own Java, OpenJDK " + it.release()).orElse(""),
             "@CLEAN@",
             Files.readString(tree.resolve("bin/waggle-clean")).strip(),
             "# shellcheck source=ear/dist/src/deb/settings.sh\n. settings.sh\n",
@@ -121,6 +139,9 @@ public final class Stage {
         text = text.replace(value.getKey(), value.getValue());
       }
       Files.writeString(control.resolve(name), text);
+    }
+    if (runtime.isPresent()) {
+      Files.delete(control.resolve("triggers"));
     }
   }
 
@@ -176,7 +197,7 @@ public final class Stage {
     }
   }
 
-  private static String output(Path directory, List<String> command)
+  static String output(Path directory, List<String> command)
       throws IOException, InterruptedException {
     Process process =
         new ProcessBuilder(command)
@@ -185,7 +206,7 @@ public final class Stage {
             .start();
     String text = new String(process.getInputStream().readAllBytes(), UTF_8);
     if (process.waitFor() != 0) {
-      throw new IOException(command.get(0) + " failed in " + directory);
+      throw new IOException(command.get(0) + " failed in " + directory + "\n" + text);
     }
     return text;
   }

@@ -12,8 +12,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code make dist} wrote, as far as it can be tried without installing it. */
 class ArchiveIT {
-  private static final Path ARCHIVE = Shell.built("waggle-%s.tar.gz");
-  private static final Path PACKAGE = Shell.built("waggle_%s_all.deb");
+  private static final String NAME =
+      "waggle-" + Shell.version() + (Shell.OWN_JAVA ? "-" + Shell.ARCH : "");
+  private static final Path ARCHIVE = Shell.built(NAME + ".tar.gz");
+  private static final Path PACKAGE = Shell.built("waggle_%s_" + Shell.ARCH + ".deb");
 
   @TempDir static Path directory;
   private static Path tree;
@@ -24,7 +26,7 @@ class ArchiveIT {
         HERE.attempt("[ $EUID = 0 ] && type docker groff systemd-analyze").status() == 0,
         "needs root, docker, groff and systemd-analyze");
     HERE.run("cd %s; chmod 755 .; tar -xf '%s'; install -d -o nobody home", directory, ARCHIVE);
-    tree = directory.resolve("waggle-" + Shell.version());
+    tree = directory.resolve(NAME);
   }
 
   @Test
@@ -47,6 +49,8 @@ class ArchiveIT {
                   "docker version -f '{{range .Server.Components}}{{.Name}} {{.Version}};{{end}}'"))
           .startsWith("Engine 28.5.0+waggle;")
           .endsWith("Waggle " + version + ";");
+      assertThat(node.info().command().orElseThrow().startsWith(tree + "/lib/runtime"))
+          .isEqualTo(Shell.OWN_JAVA);
       user.run("docker swarm init --advertise-addr 127.0.0.1");
       user.run("docker service create -d --no-resolve-image --name hello any sleep 600");
       user.until("docker service ls", "1/1");
@@ -110,9 +114,10 @@ class ArchiveIT {
   }
 
   @Test
-  void each_stays_under_150_megabytes() {
-    assertThat(ARCHIVE.toFile().length()).isBetween(1L, 150_000_000L);
-    assertThat(PACKAGE.toFile().length()).isBetween(1L, 150_000_000L);
+  void each_stays_under_150_megabytes_and_a_java_adds_less_than_50() {
+    long most = Shell.OWN_JAVA ? 200_000_000 : 150_000_000;
+    assertThat(ARCHIVE.toFile().length()).isBetween(1L, most);
+    assertThat(PACKAGE.toFile().length()).isBetween(1L, most);
   }
 
   @Test
@@ -142,7 +147,7 @@ class ArchiveIT {
   void the_sbom_has_the_checksum_of_every_jar() throws IOException {
     String sums =
         HERE.run("cd %s/lib; sha256sum *.war lib/*.jar server/runtime/* | cut -c -64", tree);
-    assertThat(Shell.built("waggle-%s.cdx.json"))
+    assertThat(Shell.built(NAME + ".cdx.json"))
         .content()
         .contains(sums.split("\n"))
         .contains(

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.TestWatcher;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DebianIT {
-  private static final Path PACKAGE = Shell.built("waggle_%s_all.deb");
+  private static final Path PACKAGE = Shell.built("waggle_%s_" + Shell.ARCH + ".deb");
   private static final String HOST = "DOCKER_HOST=unix:///var/lib/waggle/waggle.sock";
   private static final String CONTAINERS =
       "docker inspect -f '{{.Id}} {{.State.StartedAt}}' $(docker ps -q -f name=web) | sort";
@@ -39,7 +39,7 @@ class DebianIT {
   private static final String SUITE = System.getProperty("waggle.dist.suite", "bookworm");
 
   /** Later suites have Java 21. */
-  private static final boolean HAS_CLASS_ARCHIVE = SUITE.equals("bookworm");
+  private static final boolean HAS_CLASS_ARCHIVE = Shell.OWN_JAVA || SUITE.equals("bookworm");
 
   private Machine machine;
   private Shell root;
@@ -98,6 +98,7 @@ class DebianIT {
         .isEqualTo("disabled");
     assertThat(root.run("systemd-analyze verify waggle.service; dpkg --verify waggle")).isEmpty();
     assertThat(root.run(KERNEL + "; pgrep -a java || true")).isEmpty();
+    assertThat(root.attempt("type java").status() != 0).isEqualTo(Shell.OWN_JAVA);
     assertThat(root.run("stat -c %a /etc/default/waggle")).isEqualTo("600");
     assertThat(anna.run("man waggle")).contains("--data-dir DIR");
     assertThat(anna.run("waggle prepare"))
@@ -109,7 +110,9 @@ class DebianIT {
   @Order(2)
   void bad_input_is_one_line_and_damages_nothing() {
     String node = "waggle node --data-dir /srv/bad ";
-    assertThat(root.refusal("JAVA_HOME=/srv " + node)).contains("there is no /srv/bin/java");
+    if (!Shell.OWN_JAVA) {
+      assertThat(root.refusal("JAVA_HOME=/srv " + node)).contains("there is no /srv/bin/java");
+    }
     assertThat(root.refusal(node + "--engine unix:///srv/none")).contains("no Docker Engine");
     assertThat(root.refusal("runuser -u bob -- env HOME=/home/bob waggle node"))
         .contains("may not use the Docker Engine");
@@ -222,6 +225,7 @@ class DebianIT {
     assertThat(root.run(PAGE)).contains("served");
 
     // A Java without a release file gets no class archive, which saves this test a minute.
+    // A package with its own Java must ignore it.
     root.run(
         """
         mkdir -p /srv/java/bin; printf '#!/bin/sh\\nexec java "$@"\\n' >/srv/java/bin/java; chmod +x /srv/java/bin/java
@@ -233,6 +237,29 @@ class DebianIT {
 
   @Test
   @Order(7)
+  void the_two_packages_replace_each_other_and_stop_no_container() {
+    assumeTrue(Shell.OWN_JAVA, "needs a build with JDK 25");
+    String java = "readlink /proc/$(systemctl show -P MainPID waggle)/exe";
+    machine.upload(
+        Shell.built("waggle_" + System.getProperty("waggle.dist.any") + "_all.deb"), "any.deb");
+
+    // Not every suite has a Java 21, so a copy stands in.
+    root.run(
+        """
+        cp -a /usr/share/waggle/lib/runtime /srv/jre; ln -s /srv/jre/bin/java /usr/local/bin
+        dpkg -i --force-depends /srv/any.deb; [ ! -e /usr/share/waggle/lib/runtime ]
+        """);
+    assertThat(root.run(java)).isEqualTo("/srv/jre/bin/java");
+    assertUndisturbed();
+
+    root.run(
+        "apt-get install -qq -y --no-install-recommends /srv/next.deb; rm /usr/local/bin/java");
+    assertThat(root.run(java)).isEqualTo("/usr/share/waggle/lib/runtime/bin/java");
+    assertUndisturbed();
+  }
+
+  @Test
+  @Order(8)
   void a_purge_leaves_alone_what_another_installation_runs_or_ran_last() {
     String purge = "/var/lib/dpkg/info/waggle.postrm purge";
     assertThat(root.attempt(purge).output()).contains("a node runs on this host", "is kept");
@@ -253,7 +280,7 @@ class DebianIT {
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void a_purge_deletes_the_node_and_nothing_of_the_administrators() {
     root.run(
         """
@@ -283,7 +310,7 @@ class DebianIT {
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void an_ordinary_user_runs_waggle_up_from_an_installation() {
     root.run("systemd-run -u up --uid=bob /opt/waggle/bin/waggle up --nodes 1");
     try {
@@ -296,7 +323,7 @@ class DebianIT {
   }
 
   @Test
-  @Order(10)
+  @Order(11)
   void the_image_runs_a_swarm_with_a_published_port() throws IOException {
     HERE.run("DOCKER_HOST=%s '%s/ear/dist/image' '%s'", machine.engine(), Shell.ROOT, PACKAGE);
     String documented =

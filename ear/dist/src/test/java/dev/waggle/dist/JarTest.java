@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ class JarTest {
 
     List<Jar> jars = Jar.read("a.war", war);
 
-    assertThat(Copyright.list(Library.all(jars, List.of())))
+    assertThat(Copyright.list(Library.all(jars, List.of()), Optional.empty()))
         .endsWith("License: BSD-2-Clause\n  org.postgresql:postgresql 42.1\n");
     assertThat(Copyright.notices(jars))
         .contains("a.war!/WEB-INF/lib/postgresql-42.1.jar\n\nCopyright Anna");

@@ -19,14 +19,13 @@ final class Machine implements AutoCloseable {
   private final ProcessHandle init;
 
   Machine(String suite, Path deb) throws IOException {
-    Path fresh = Path.of("target/debian", suite).toAbsolutePath();
+    Path fresh = Path.of("target/debian", suite + "-" + Shell.ARCH).toAbsolutePath();
     if (!Files.exists(fresh)) {
       bootstrap(suite, deb, fresh);
     }
     tree = fresh.resolveSibling("running");
-    HERE.run(
-        "rm -rf --one-file-system '%1$s'; cp -a '%2$s' '%1$s'; cp '%3$s' '%1$s/srv/waggle.deb'",
-        tree, fresh, deb);
+    HERE.run("rm -rf --one-file-system '%1$s'; cp -a '%2$s' '%1$s'", tree, fresh);
+    upload(deb, "waggle.deb");
     nspawn =
         HERE.start(
             fresh.resolveSibling("console.log"),
@@ -58,6 +57,11 @@ final class Machine implements AutoCloseable {
         .children()
         .filter(child -> child.info().command().orElse("").endsWith("/systemd"))
         .findFirst();
+  }
+
+  /** Into {@code /srv}. */
+  void upload(Path file, String name) {
+    HERE.run("cp '%s' '%s/srv/%s'", file, tree, name);
   }
 
   /** Root's terminal, once the machine is up. */

@@ -58,6 +58,14 @@ class ScriptInstalledTest {
   }
 
   @Test
+  void its_own_java_comes_before_java_home() throws Exception {
+    typed("cp -r jdk waggle/lib/runtime; echo 'echo its own >&2' >>waggle/lib/runtime/bin/java");
+
+    assertThat(typed(NODE)).endsWith("its own\n");
+    assertThat(typed("JAVA_HOME=/nowhere " + NODE)).endsWith("its own\n");
+  }
+
+  @Test
   void stack_gets_the_callers_variables_and_a_locale_for_accents() throws Exception {
     String said =
         typed(

@@ -51,7 +51,7 @@ final class Software {
   static Finding server(int payara, int java, boolean rebuilds) {
     String server = "Payara Micro " + payara;
     List<String> remedy = new ArrayList<>();
-    if (java < JAVA_OF_FIXED_SERVER) {
+    if (java < JAVA_OF_FIXED_SERVER && (rebuilds || payara >= FIXED_SERVER)) {
       remedy.add("apt-get install openjdk-21-jdk-headless   # from Debian 13 and Ubuntu 22.04 on");
     }
     if (payara >= FIXED_SERVER) {
@@ -62,7 +62,7 @@ final class Software {
     remedy.add(
         rebuilds
             ? "bin/waggle prepare   # with Java 21 or newer, after this clone's nodes have stopped"
-            : "make dist   # in a clone, with JDK 21 or newer; then install that +java21 build");
+            : "make dist   # in a clone, with JDK 25; then install the +jre build, which has its own Java");
     return new Finding(
         Level.WARN,
         SERVER,

@@ -176,8 +176,8 @@ class DoctorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "6, 25, false, WARN, +java21",
-    "6, 17, false, WARN, openjdk-21",
+    "6, 25, false, WARN, +jre",
+    "6, 17, true, WARN, openjdk-21",
     "6, 25, true, WARN, bin/waggle prepare",
     "7, 17, false, FAIL, openjdk-21",
     "7, 21, false, OK, Payara Micro 7"
