@@ -104,6 +104,8 @@ class DebianIT {
     assertThat(anna.run("waggle prepare"))
         .as("shares root's")
         .contains(HAS_CLASS_ARCHIVE ? "from /var/cache/waggle/" : "without a class archive");
+    assertThat(anna.attempt("test -r /var/cache/waggle/commands-*.jsa").status() == 0)
+        .isEqualTo(HAS_CLASS_ARCHIVE);
   }
 
   @Test

@@ -276,6 +276,26 @@ class ScriptTest {
   }
 
   @Test
+  void stack_uses_an_archive_of_its_own_once_it_is_prepared() throws Exception {
+    String java =
+        "JAVA_HOME="
+            + jdk(
+                "17.0.1",
+                """
+        echo "$@" >&2
+        for a; do case $a in archive=*) : >"${a#*=}" ;; home=*) : >"${a#*=}/commands.jsa" ;; esac; done
+        """);
+    List<String> stack = List.of("stack", "config");
+
+    assertThat(waggle(stack, java).lines()).singleElement().asString().doesNotContain(".jsa");
+    waggle(List.of("prepare"), java);
+    assertThat(waggle(stack, java).lines())
+        .singleElement()
+        .asString()
+        .containsPattern("SharedArchiveFile=\\S+/commands-\\d+.jsa -Xlog:disable");
+  }
+
+  @Test
   void java_21_gets_no_class_archive() throws Exception {
     Path java = jdk("21.0.1", "for a; do case $a in archive=*) : >\"${a#*=}\" ;; esac; done");
 
