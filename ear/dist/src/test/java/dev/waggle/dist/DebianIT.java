@@ -317,7 +317,7 @@ class DebianIT {
     root.run("systemd-run -u up --uid=bob /opt/waggle/bin/waggle up --nodes 1");
     try {
       root.until("journalctl -o cat -u up", "the next waggle up resumes");
-      assertThat(root.attempt("ls /home/bob/.cache/waggle").output().contains(".jsa"))
+      assertThat(root.attempt("ls /home/bob/.cache/waggle").output().contains("classes-"))
           .isEqualTo(HAS_CLASS_ARCHIVE);
     } finally {
       root.run("systemctl stop up");

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
  * hold for one JDK and for the files of this build; a JVM takes no class from it that has changed.
  *
  * <p>Arguments: {@code script=PATH} of {@code bin/waggle}, {@code archive=FILE} that is not there
- * yet, {@code home=DIR} for the nodes, with a short path, since sockets are in it. The archive of
- * {@code waggle stack} is left there as {@code commands.jsa}. Exit status 1 and one line on
- * standard error if it could not be made.
+ * yet, {@code dump=OPTION} by which the JVM writes it, {@code home=DIR} for the nodes, with a short
+ * path, since sockets are in it. The archive of {@code waggle stack} is left there as {@code
+ * commands.jsa}. Exit status 1 and one line on standard error if it could not be made.
  */
 public final class ClassArchive {
   private static final int FIRST_PORT = 20_000;
@@ -52,11 +52,13 @@ public final class ClassArchive {
   private final Path script;
   private final Path home;
   private final Path archive;
+  private final String dump;
   private final List<UpNode> nodes;
 
   private ClassArchive(Map<String, String> settings) {
     this.script = Path.of(settings.getOrDefault("script", "bin/waggle"));
     this.archive = Path.of(settings.getOrDefault("archive", "classes.jsa"));
+    this.dump = settings.getOrDefault("dump", "-XX:ArchiveClassesAtExit");
     this.home = Path.of(settings.getOrDefault("home", "."));
     PrimitiveIterator.OfInt ports = freePorts();
     this.nodes = List.of(new UpNode(1, home, ports.next()), new UpNode(2, home, ports.next()));
@@ -75,7 +77,7 @@ public final class ClassArchive {
 
   private void make() throws InterruptedException {
     List<String> options = List.of("--runtime", "process");
-    nodes.get(0).start(script, options, Map.of(OPTIONS, "-XX:ArchiveClassesAtExit=" + archive));
+    nodes.get(0).start(script, options, Map.of(OPTIONS, dump + "=" + archive));
     nodes.get(1).start(script, options, Map.of());
     SwarmSetup setup = new SwarmSetup(nodes, line -> {});
     for (UpNode node : nodes) {
