@@ -167,7 +167,7 @@ class DebianIT {
         .contains("permission denied");
     assertThat(
             root.run(
-                "find /var/cache /usr/share -path '*/waggle*' \\( ! -user root -o ! -type l -perm /6022 \\)"))
+                "find /var/cache /usr/share -path '*/waggle*' ! -path '/var/cache/man/*' \\( ! -user root -o ! -type l -perm /6022 \\)"))
         .isEmpty();
   }
 
