@@ -254,8 +254,8 @@ class DebianIT {
     assertThat(root.run(java)).isEqualTo("/srv/jre/bin/java");
     assertUndisturbed();
 
-    root.run(
-        "apt-get install -qq -y --no-install-recommends /srv/next.deb; rm /usr/local/bin/java");
+    // apt refuses to work while that dependency is unmet.
+    root.run("dpkg -i /srv/next.deb; rm /usr/local/bin/java");
     assertThat(root.run(java)).isEqualTo("/usr/share/waggle/lib/runtime/bin/java");
     assertUndisturbed();
   }
