@@ -25,7 +25,7 @@ final class HeartbeatStream {
   private static final Logger LOG = System.getLogger(HeartbeatStream.class.getName());
 
   /** A slow handshake goes on, and must not make the node late. */
-  private static final Duration FIRST_WAIT = Duration.ofMillis(500);
+  private static final Duration FIRST_WAIT = Duration.ofMillis(200);
 
   /** After a failure so many heartbeats go as requests: each try costs the leader a handshake. */
   private static final int BEATS_BEFORE_REDIAL = 30;
@@ -63,7 +63,7 @@ final class HeartbeatStream {
       if (closed) {
         return false;
       }
-      waitMillis = connection == null ? FIRST_WAIT.plus(leeway).toMillis() : 0;
+      waitMillis = connection == null ? FIRST_WAIT.plus(leeway.dividedBy(4)).toMillis() : 0;
       to = connection == null ? dial() : connection;
       connection = to;
     }

@@ -377,7 +377,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
    * busy.
    */
   private long sessionMillis() {
-    return liveness.isLarge() ? liveness.timeouts().blind() : liveness.timeouts().late();
+    return liveness.isLarge() ? liveness.timeouts().lateInCrowd() : liveness.timeouts().late();
   }
 
   @Override

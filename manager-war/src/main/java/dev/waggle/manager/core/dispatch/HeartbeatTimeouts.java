@@ -54,6 +54,14 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
     return LATE_BEATS * beat();
   }
 
+  /**
+   * The same in a large swarm: 10 s. An agent whose pings get lost learns that only from the end of
+   * its session, so that comes well before its node could be Down.
+   */
+  long lateInCrowd() {
+    return Math.max(late(), Math.min(2 * periodMillis, hungMillis() / 2));
+  }
+
   /** No sign of life at all: 5 s. */
   long silent() {
     return periodMillis;

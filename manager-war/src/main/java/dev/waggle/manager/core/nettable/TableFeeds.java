@@ -45,8 +45,8 @@ public final class TableFeeds {
   /** A new table is built so many tasks a step, so that writes and sessions get their turns. */
   private static final int TASKS_PER_STEP = 2_000;
 
-  /** Then the rest is built at once: a node that has no table after 15 s counts as behind. */
-  private static final long LONGEST_BUILD_MILLIS = 5_000;
+  /** Then the rest is built at once: drains wait for the table. */
+  private static final long LONGEST_BUILD_MILLIS = 1_000;
 
   private static final SortedMap<String, Leaving> NONE_LEAVES = Collections.emptySortedMap();
 
@@ -145,13 +145,16 @@ public final class TableFeeds {
 
   /** When a step that was put off is due; {@link Long#MAX_VALUE} if none was. */
   public long nextMillis() {
-    boolean builds = table.isPresent() && feeds.isEmpty();
-    return builds && pace.nextMillis() == Long.MAX_VALUE ? steppedMillis : pace.nextMillis();
+    return builds() && pace.nextMillis() == Long.MAX_VALUE ? steppedMillis : pace.nextMillis();
   }
 
   /** Until when the next step may be put off: drains and confirmations wait for it. */
   public long latestStepMillis() {
-    return steppedMillis + LONGEST_REST_MILLIS;
+    return steppedMillis + (builds() ? 0 : LONGEST_REST_MILLIS);
+  }
+
+  private boolean builds() {
+    return table.isPresent() && feeds.isEmpty();
   }
 
   private List<Delivery> step(ClusterState state, Fence fence, long nowMillis) {

@@ -33,11 +33,11 @@ class LargeSwarmSessionsTest {
   }
 
   @Test
-  void a_node_whose_machine_answers_keeps_its_session_for_three_periods() {
-    world.passWithProbes(14_000, true, "m1");
+  void a_node_whose_machine_answers_keeps_its_session_for_two_periods() {
+    world.passWithProbes(9_000, true, "m1");
     assertThat(world.beat(node("late"), session)).isEqualTo(Heard.GOES_ON);
 
-    world.passWithProbes(15_250, true, "m1");
+    world.passWithProbes(10_250, true, "m1");
     assertThat(world.beat(node("late"), session)).isEqualTo(Heard.NO_SESSION);
   }
 

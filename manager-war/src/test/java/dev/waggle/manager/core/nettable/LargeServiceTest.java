@@ -142,6 +142,7 @@ class LargeServiceTest {
     feeds.opened(node, Optional.empty());
 
     assertThat(feeds.news(swarm.state(), fence, 0)).isEmpty();
-    assertThat(feeds.news(swarm.state(), fence, 5_000)).hasSize(1);
+    assertThat(feeds.latestStepMillis()).isZero();
+    assertThat(feeds.news(swarm.state(), fence, 1_000)).hasSize(1);
   }
 }
