@@ -35,6 +35,7 @@ final class HistoryWriter {
   private final InstantSource clock;
   private final RecentWrites recent = new RecentWrites();
   private List<Arrival> pending = List.of();
+  private boolean wasQuiet;
   private int attempts;
 
   HistoryWriter(
@@ -77,9 +78,11 @@ final class HistoryWriter {
     pruning.ifDue(open);
     Duration wait =
         recent.isEmpty() ? Pruning.EVERY : Duration.ofMillis(RecentWrites.CHECKPOINT_MILLIS);
-    open.setIdle(recent.isEmpty());
+    // Only after an empty wait: two switches in a row can stall H2 for a third of its delay.
+    open.setIdle(recent.isEmpty() && wasQuiet);
     pending = queue.take(BATCH_ROWS, wait.toMillis(), GATHERED_MILLIS);
-    open.setIdle(false);
+    wasQuiet = pending.isEmpty();
+    open.setIdle(recent.isEmpty() && wasQuiet);
     history.requireUnsuspected();
     writePending(open);
     recent.checkIfDue(open);

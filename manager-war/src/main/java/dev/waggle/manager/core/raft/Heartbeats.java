@@ -41,6 +41,7 @@ final class Heartbeats {
   private final ReadQuorum readQuorum = new ReadQuorum();
   private long round;
   private long sentCommit;
+  private boolean allKnowCommit;
   private long sentAt;
   private long calledAt;
   private Optional<CutOff> cutOff = Optional.empty();
@@ -91,7 +92,7 @@ final class Heartbeats {
   /** Each member has all entries, knows that they are committed, and has answered. */
   private boolean isIdle() {
     long last = replica.log().lastAppended();
-    if (sentCommit != last || cutOff.isPresent()) {
+    if (sentCommit != last || !allKnowCommit || cutOff.isPresent()) {
       return false;
     }
     for (String id : answeredRound.keySet()) {
@@ -105,6 +106,9 @@ final class Heartbeats {
   private void sendToAll(long now) {
     sentAt = now;
     sentCommit = replica.log().commitIndex();
+    // A heartbeat commits no more than its receiver is known to hold.
+    allKnowCommit =
+        answeredRound.keySet().stream().allMatch(id -> held.applyAsLong(id) >= sentCommit);
     readQuorum.askedAll();
     answeredRound.keySet().forEach(this::send);
   }
