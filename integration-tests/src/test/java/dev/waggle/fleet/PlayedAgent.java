@@ -249,7 +249,7 @@ final class PlayedAgent {
   }
 
   private void beat(Session in) {
-    if (session == in && in.dialsBeats) {
+    if (session == in && in.dialsBeats && stepper.mayStream(nowMillis())) {
       dialBeats(in);
       return;
     }

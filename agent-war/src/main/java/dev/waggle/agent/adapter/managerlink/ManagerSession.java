@@ -338,7 +338,9 @@ public final class ManagerSession implements AutoCloseable {
     try {
       int nodes = swarmSize();
       managers.allow(SessionStepper.leeway(nodes));
-      managers.heartbeat(session, events.heartbeat().waiting(SessionStepper.patience(nodes)));
+      managers.heartbeat(
+          mayStream() ? session : new Session(session.route(), session.id()),
+          events.heartbeat().waiting(SessionStepper.patience(nodes)));
     } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader e) {
       end(session);
     } catch (Exception | Error e) {
@@ -346,6 +348,10 @@ public final class ManagerSession implements AutoCloseable {
       // only what is declared: whoever guards the call may be interrupted between two tries.
       LOG.log(Level.DEBUG, "a heartbeat failed: {0}", e.toString());
     }
+  }
+
+  private synchronized boolean mayStream() {
+    return stepper.mayStream(nowMillis());
   }
 
   private boolean reported(Session session, AgentMessage.Statuses statuses) {

@@ -58,6 +58,9 @@ public final class SessionStepper {
   /** What a session's handshakes cost a leader. Sooner ones would time out, and be repeated. */
   private static final long MILLIS_PER_NODE = 5;
 
+  /** After an election all agents are back within so many leeways. */
+  private static final int CROWDED_LEEWAYS = 8;
+
   private static final long HURRIED_MILLIS = 50;
   private static final long ALIGNING_MILLIS = 100;
 
@@ -78,6 +81,7 @@ public final class SessionStepper {
   private boolean beating;
   private long beatAtMillis;
   private long periodMillis;
+  private long streamAtMillis;
   private long newsWaitMillis = Long.MAX_VALUE;
 
   private enum Phase {
@@ -185,6 +189,16 @@ public final class SessionStepper {
     asked.ifPresent(picker::succeeded);
     periodMillis = period.toMillis();
     beatAtMillis = nowMillis;
+    long crowded = CROWDED_LEEWAYS * spreadMillis;
+    streamAtMillis = nowMillis + (crowded == 0 ? 0 : random.applyAsLong(crowded, 2 * crowded));
+  }
+
+  /**
+   * Whether heartbeats may go on their stream yet. Its handshake must not delay other nodes'
+   * sessions.
+   */
+  public boolean mayStream(long nowMillis) {
+    return nowMillis >= streamAtMillis;
   }
 
   /** The manager that was asked does not lead: the one that does is asked at once. */

@@ -197,4 +197,13 @@ class SessionStepperTest {
 
     assertThat(stepper.next(now)).isEqualTo(then == 0 ? new Beat() : new Await(then));
   }
+
+  @ParameterizedTest
+  @CsvSource({"200, 0", "1000, 79999"})
+  void in_a_large_swarm_the_heartbeat_stream_waits_until_all_are_back(int nodes, long millis) {
+    stepper.swarmHas(nodes);
+    open();
+    assertThat(stepper.mayStream(now + millis - 1)).isFalse();
+    assertThat(stepper.mayStream(now + millis)).isTrue();
+  }
 }
