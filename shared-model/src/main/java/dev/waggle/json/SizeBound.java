@@ -1,6 +1,5 @@
 package dev.waggle.json;
 
-
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Payload;
 import java.util.List;
