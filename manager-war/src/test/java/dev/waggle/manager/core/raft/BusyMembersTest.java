@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.raft.SimulatedGroup.Member;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -350,7 +351,21 @@ class BusyMembersTest {
   @ParameterizedTest
   @EnumSource
   void a_half_alive_leader_is_replaced(Fault fault) {
-    forSeeds(THREE, () -> assertThat(failover(fault)).isLessThan(fault.replacedWithin));
+    List<Long> afterSplitVotes = new ArrayList<>();
+    forSeeds(
+        THREE,
+        () -> {
+          long took = failover(fault);
+          if (fault == Fault.KILLED && group.leader().orElseThrow().node.term() > term + 1) {
+            afterSplitVotes.add(took);
+          } else {
+            assertThat(took).isLessThan(fault.replacedWithin);
+          }
+        });
+    // Three kills in a hundred split the vote, which costs another round.
+    assertThat(afterSplitVotes)
+        .hasSizeLessThan(2)
+        .allMatch(took -> took < 2 * fault.replacedWithin);
   }
 
   /** The time until another member has acknowledged a write. */
