@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -66,7 +67,11 @@ public final class DelayedStart implements Decider {
   /** The slot shows why two of its tasks may run. */
   private static Task overdue(Task old, Task successor, DecisionContext context) {
     String why = "did not report in time that it stopped: task " + successor.id() + " replaces it";
-    return Stamps.observed(old, old.status().withErr(why), context);
+    TaskStatus status = old.status().withErr(why);
+    // A newer stamp would count as an evicted task's end, and free its addresses.
+    return RestartRule.wasEvicted(old)
+        ? old.withStatus(status)
+        : Stamps.observed(old, status, context);
   }
 
   private static long awaitUntil(Task task) {

@@ -27,7 +27,13 @@ final class Predecessors {
 
   private static boolean mayRun(ClusterState state, Task task) {
     return !task.state().isBefore(TaskState.ASSIGNED)
-        && !task.state().isTerminal()
+        && (!task.state().isTerminal() || isEvictedContainer(task))
         && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
+  }
+
+  /** It counts as rejected, but has yet to stop like any other. */
+  private static boolean isEvictedContainer(Task task) {
+    return RestartRule.isEndAwaited(task)
+        && task.status().containerStatus().filter(container -> container.pid() > 0).isPresent();
   }
 }

@@ -19,6 +19,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -147,6 +148,31 @@ class DelayedStartTest {
     reported.put(RestartRule.ended(find(stopping, "old"), START + 1_000));
     new DelayedStart().decide(reported, at(START + 1_000));
     assertThat(desired(reported)).isEqualTo(TaskState.RUNNING);
+  }
+
+  @Test
+  void an_evicted_container_is_awaited_beyond_its_grace_period_unless_its_node_is_down() {
+    for (NodeFixture node : List.of(node("n1"), node("n1").down())) {
+      Draft draft =
+          draftOf(
+              slotWith(
+                  node,
+                  stopping()
+                      .observed(TaskState.REJECTED)
+                      .message(RestartRule.EVICTED)
+                      .toldToStopAt(START)));
+      Task old = find(draft.state(), "old");
+      draft.put(old.withStatus(old.status().withContainerStatus(new ContainerStatus("c", 7, 0))));
+      new DelayedStart().decide(draft, at(START + 30_000));
+      assertThat(desired(draft))
+          .isEqualTo(
+              NodeStanding.isLost(draft.state(), old.nodeId().orElseThrow())
+                  ? TaskState.RUNNING
+                  : TaskState.READY);
+      new DelayedStart().decide(draft, at(LIMIT));
+      assertThat(RestartRule.isEndAwaited(find(draft.state(), "old"))).isTrue();
+      assertThat(desired(draft)).isEqualTo(TaskState.RUNNING);
+    }
   }
 
   @Test
