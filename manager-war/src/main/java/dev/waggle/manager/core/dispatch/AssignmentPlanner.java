@@ -34,23 +34,27 @@ import java.util.stream.Stream;
 public final class AssignmentPlanner {
   private AssignmentPlanner() {}
 
-  /** Nodes that may have to be told something of an applied entry. */
-  public static SortedSet<NodeId> concerned(List<ClusterEvent> events) {
+  /**
+   * Nodes that may have to be told something of an applied entry.
+   *
+   * @param logins whether registry secrets are in use: a task that runs has its login withdrawn
+   */
+  public static SortedSet<NodeId> concerned(List<ClusterEvent> events, boolean logins) {
     SortedSet<NodeId> nodes = new TreeSet<>();
     events.stream()
-        .filter(event -> !isProgress(event))
+        .filter(event -> !isProgress(event, logins ? TaskState.STARTING : TaskState.RUNNING))
         .flatMap(event -> Stream.concat(event.before().stream(), event.after().stream()))
         .forEach(object -> nodeOf(object).ifPresent(nodes::add));
     return nodes;
   }
 
   /** A task's step towards running changes nothing that its node is told. */
-  private static boolean isProgress(ClusterEvent event) {
+  private static boolean isProgress(ClusterEvent event, TaskState upTo) {
     return event.before().orElse(null) instanceof Task before
         && event.after().orElse(null) instanceof Task after
         && isAssigned(before)
         && after.state().isAfter(before.state())
-        && !after.state().isAfter(TaskState.RUNNING)
+        && !after.state().isAfter(upTo)
         && after.desiredState() == before.desiredState();
   }
 

@@ -104,7 +104,9 @@ public final class SessionFeeds {
     secondsWithoutEntry = 0;
     wantsSweep = true;
     List<ClusterEvent> events = entry.events();
-    AssignmentPlanner.concerned(events).stream().filter(open::containsKey).forEach(concerned::add);
+    AssignmentPlanner.concerned(events, entry.state().hasRegistrySecrets()).stream()
+        .filter(open::containsKey)
+        .forEach(concerned::add);
     if (events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.CLUSTER)) {
       concerned.addAll(open.keySet()); // it may be in a new life
       nodesMayDiffer = true; // or at another step of a root rotation

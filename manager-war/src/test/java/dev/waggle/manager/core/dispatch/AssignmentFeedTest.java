@@ -56,15 +56,21 @@ class AssignmentFeedTest {
     assertThat(concerned(mine, task("t1", "w1", TaskState.FAILED))).hasSize(1);
   }
 
+  @Test
+  void a_node_is_told_when_a_task_needs_its_registry_secret_no_more() {
+    assertThat(concerned(mine, task("t1", "w1", TaskState.RUNNING), true)).hasSize(1);
+  }
+
   private static Set<NodeId> concerned(Task before, Task after) {
+    return concerned(before, after, false);
+  }
+
+  private static Set<NodeId> concerned(Task before, Task after, boolean logins) {
     return AssignmentPlanner.concerned(
         List.of(
             new ClusterEvent(
-                1,
-                ObjectRef.of(after),
-                Optional.of(before),
-                Optional.of(after),
-                Optional.empty())));
+                1, ObjectRef.of(after), Optional.of(before), Optional.of(after), Optional.empty())),
+        logins);
   }
 
   @Test
