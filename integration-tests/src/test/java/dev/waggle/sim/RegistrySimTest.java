@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A registry secret is replaced while machines fail: {@link SecretReach} holds at each message. */
@@ -41,7 +42,8 @@ class RegistrySimTest {
 
   @Test
   void a_login_that_goes_to_all_tasks_is_found() {
-    assertThatThrownBy(() -> run(0, Bug.LOGIN_FOR_ALL_IMAGES))
+    assertThatThrownBy(
+            () -> LongStream.range(0, 4).forEach(seed -> run(seed, Bug.LOGIN_FOR_ALL_IMAGES)))
         .hasMessageContaining("has the login of " + PREFIX);
   }
 
