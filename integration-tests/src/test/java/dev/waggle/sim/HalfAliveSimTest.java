@@ -146,8 +146,9 @@ class HalfAliveSimTest {
       world.pass(Budgets.SESSION);
     }
     work.heal();
-    operator.awaitRunning("app", 4, Budgets.DOWN + Budgets.STUCK + Budgets.ATTEMPTS);
+    // Eleven tasks want ten addresses, and the one that waits may be of app.
     operator.scale("s0", 4);
+    operator.awaitRunning("app", 4, Budgets.DOWN + Budgets.STUCK + Budgets.ATTEMPTS);
     operator.awaitRunning("s0", 4, Budgets.STUCK + Budgets.ATTEMPTS);
   }
 
