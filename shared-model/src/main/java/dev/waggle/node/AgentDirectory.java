@@ -23,8 +23,8 @@ public final class AgentDirectory {
   public static final String REMOVAL = "removal.json";
   public static final String NETWORKS = "network.json";
 
-  /** The rows that differ from those of {@link #NETWORKS}, beside a large table. */
-  public static final String NETWORK_CHANGES = "network-changes.json";
+  /** A glob of the files with the rows that differ from {@link #NETWORKS}, beside a large table. */
+  public static final String NETWORK_CHANGES = "network-changes*.json";
 
   /** The directory with a file for each task. */
   public static final String TASKS = "assigned";

@@ -3,6 +3,9 @@ package dev.waggle.up;
 import dev.waggle.node.AgentDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.OptionalInt;
@@ -37,7 +40,12 @@ final class ServerPorts {
   static int first(Path data, int random) {
     Path agent = data.resolve(AgentDirectory.NAME);
     BitSet published = published(agent.resolve(AgentDirectory.NETWORKS));
-    published.or(published(agent.resolve(AgentDirectory.NETWORK_CHANGES)));
+    try (DirectoryStream<Path> changes =
+        Files.newDirectoryStream(agent, AgentDirectory.NETWORK_CHANGES)) {
+      changes.forEach(file -> published.or(published(file)));
+    } catch (IOException | DirectoryIteratorException e) {
+      // The node has no table.
+    }
     int[] firsts =
         IntStream.range(0, BLOCKS)
             .map(step -> FIRST + (Math.floorMod(random, BLOCKS) + step) % BLOCKS * BLOCK)

@@ -15,10 +15,13 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,37 +30,41 @@ import java.util.zip.CRC32C;
 
 /**
  * {@code <data>/agent/network.json}: the last network table, which holds while no manager answers,
- * also through a restart. A large table is not written for each change: a second file has the rows
- * that differ from it. Confined to one thread; nothing here fails.
+ * also through a restart. A large table is not written for each change: a chain of further files
+ * has the rows that differ, each from the one before. Only the last file is rewritten. Confined to
+ * one thread; nothing here fails.
  */
 public final class NetworkFile {
   private static final Logger LOG = System.getLogger(NetworkFile.class.getName());
   private static final String NAME = AgentDirectory.NETWORKS;
   private static final String KEY_OWNER = "tunnel.owner";
-  private static final String CHANGES = AgentDirectory.NETWORK_CHANGES;
 
-  /** A table of so many rows is written whole, and so is one that differs by an eighth. */
+  /** A table of so many rows is written whole. A file with more changes gets a successor. */
   private static final int FEW_ROWS = 500;
-
-  private static final int SHARE = 8;
 
   private final Path directory;
   private boolean failing;
-  private Optional<Whole> whole = Optional.empty();
+  private Optional<Base> base = Optional.empty();
 
   /**
-   * The table that this process has written whole.
+   * The table in the files that this process has written, and does not rewrite.
    *
-   * @param stamp of the file, which somebody may have deleted or changed since
+   * @param sum of the last of them
+   * @param stamps by file name: somebody may have deleted or changed one since
+   * @param changes how many rows these put or remove
    */
-  private record Whole(Site site, long sum, String stamp) {}
+  private record Base(Site site, long sum, Map<String, String> stamps, int changes) {}
 
   /**
    * The rows that differ from a table.
    *
-   * @param base the checksum of that table's file; they count for no other
+   * @param base the checksum of the file before; they count for no other
    */
-  record KeptChanges(int format, long base, NetworkTable put, List<String> removed) {}
+  record KeptChanges(int format, long base, NetworkTable put, List<String> removed) {
+    int size() {
+      return removed.size() + rows(put);
+    }
+  }
 
   /** The table as its file has it. */
   record KeptSite(int format, Site site) {}
@@ -78,38 +85,49 @@ public final class NetworkFile {
   public Optional<Site> read() {
     Optional<Site> site =
         LocalTaskStore.read(directory.resolve(NAME), KeptSite.class).map(KeptSite::site);
-    if (site.isEmpty() || !Files.exists(directory.resolve(CHANGES))) {
-      return site;
-    }
-    Optional<KeptChanges> changes =
-        LocalTaskStore.read(directory.resolve(CHANGES), KeptChanges.class);
-    if (changes.isEmpty()) {
-      delete(directory.resolve(NAME)); // it is old, and the next start would not know
-      return Optional.empty();
-    }
+    Path before = directory.resolve(NAME);
     try {
-      return changes.get().base() == sum(Files.readAllBytes(directory.resolve(NAME)))
-          ? site.map(
-              old -> old.with(old.table().changed(changes.get().put(), changes.get().removed())))
-          : site;
+      for (int link = 0; site.isPresent() && Files.exists(link(link)); link++) {
+        KeptChanges changes = LocalTaskStore.read(link(link), KeptChanges.class).orElse(null);
+        if (changes == null) {
+          forgetTable(); // it is old, and the next start would not know
+          return Optional.empty();
+        }
+        if (changes.base() != sum(Files.readAllBytes(before))) {
+          break;
+        }
+        site = site.map(old -> old.with(old.table().changed(changes.put(), changes.removed())));
+        before = link(link);
+      }
+      return site;
     } catch (IOException e) {
       return Optional.empty();
     }
+  }
+
+  private static String linkName(int number) {
+    return AgentDirectory.NETWORK_CHANGES.replace("*", number == 0 ? "" : "." + number);
+  }
+
+  private Path link(int number) {
+    return directory.resolve(linkName(number));
   }
 
   /** Whether it is kept. If not, none is: an old one would undo what the kernel holds. */
   public boolean write(Site site) {
     try {
       Optional<KeptChanges> changes =
-          whole.filter(this::isUntouched).flatMap(kept -> changes(kept, site));
+          base.filter(this::isUntouched).flatMap(kept -> changes(kept, site));
       if (changes.isPresent()) {
-        WholeFile.replaceDurably(directory, Map.of(CHANGES, SummedJson.toBytes(changes.get())));
+        append(base.orElseThrow(), changes.get(), site);
       } else {
-        whole = Optional.empty();
+        base = Optional.empty();
         byte[] all = SummedJson.toBytes(new KeptSite(LocalTaskStore.FORMAT, site));
         WholeFile.replaceDurably(directory, Map.of(NAME, all));
-        DurableFiles.delete(directory.resolve(CHANGES));
-        whole = Optional.of(new Whole(site, sum(all), FileStamp.of(directory.resolve(NAME))));
+        deleteChanges();
+        base =
+            Optional.of(
+                new Base(site, sum(all), Map.of(NAME, FileStamp.of(directory.resolve(NAME))), 0));
       }
       failing = false;
     } catch (IOException e) {
@@ -123,34 +141,71 @@ public final class NetworkFile {
     return !failing;
   }
 
-  /** Joins the two files, of which an older version reads only the first. */
+  private void append(Base kept, KeptChanges changes, Site site) throws IOException {
+    String name = linkName(kept.stamps().size() - 1);
+    byte[] bytes = SummedJson.toBytes(changes);
+    WholeFile.replaceDurably(directory, Map.of(name, bytes));
+    if (changes.size() > FEW_ROWS) {
+      Map<String, String> stamps = new HashMap<>(kept.stamps());
+      stamps.put(name, FileStamp.of(directory.resolve(name)));
+      base = Optional.of(new Base(site, sum(bytes), stamps, kept.changes() + changes.size()));
+    }
+  }
+
+  /** Joins the files, since an older version reads only the first one or two. */
   public void compact(Site site) {
-    if (Files.exists(directory.resolve(CHANGES))) {
-      whole = Optional.empty();
+    if (Files.exists(link(0))) {
+      base = Optional.empty();
       write(site);
     }
   }
 
   /** Deletes the table, if there is one. */
   public void forgetTable() {
-    whole = Optional.empty();
+    base = Optional.empty();
     delete(directory.resolve(NAME));
-    delete(directory.resolve(CHANGES));
+    try {
+      deleteChanges();
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "changes without a table are left: {0}", e.toString());
+    }
   }
 
-  private boolean isUntouched(Whole kept) {
+  /** The first one first: without it the others do not count. */
+  private void deleteChanges() throws IOException {
+    DurableFiles.delete(link(0));
+    try (DirectoryStream<Path> later =
+        Files.newDirectoryStream(directory, AgentDirectory.NETWORK_CHANGES)) {
+      for (Path file : later) {
+        Files.deleteIfExists(file);
+      }
+    } catch (DirectoryIteratorException e) {
+      throw e.getCause();
+    }
+  }
+
+  private boolean isUntouched(Base kept) {
     try {
-      return kept.stamp().equals(FileStamp.of(directory.resolve(NAME)));
+      for (Map.Entry<String, String> file : kept.stamps().entrySet()) {
+        if (!file.getValue().equals(FileStamp.of(directory.resolve(file.getKey())))) {
+          return false;
+        }
+      }
+      return true;
     } catch (IOException e) {
       return false;
     }
   }
 
-  /** Empty if they are not worth a file. */
-  private static Optional<KeptChanges> changes(Whole kept, Site site) {
+  private static int rows(NetworkTable table) {
+    return table.nodes().size() + table.services().size() + table.members().size();
+  }
+
+  /** Empty if the table is to be written whole, as when the chain would outgrow it. */
+  private static Optional<KeptChanges> changes(Base kept, Site site) {
     NetworkTable old = kept.site().table();
     NetworkTable table = site.table();
-    int rows = table.nodes().size() + table.services().size() + table.members().size();
+    int rows = rows(table);
     // The doctor reads the networks from the first file.
     if (rows <= FEW_ROWS
         || !old.networks().equals(table.networks())
@@ -165,9 +220,8 @@ public final class NetworkFile {
             come(old.services(), table.services(), row -> row.id().value(), touched),
             come(old.members(), table.members(), MemberRow::id, touched),
             come(old.localNetworks(), table.localNetworks(), Network::key, touched));
-    int size = touched.size() + put.nodes().size() + put.services().size() + put.members().size();
     return Optional.of(new KeptChanges(LocalTaskStore.FORMAT, kept.sum(), put, touched))
-        .filter(few -> size <= Math.min(FEW_ROWS, rows / SHARE))
+        .filter(few -> kept.changes() + few.size() <= 2 * rows)
         // A guest's id is another node's word, and a removal counts for rows of all kinds.
         .filter(exact -> old.changed(put, touched).equals(table));
   }

@@ -89,4 +89,51 @@ class NetworkFileTest {
     assertThat(afterRestart()).isEmpty();
     assertThat(afterRestart()).isEmpty();
   }
+
+  private Site grow() {
+    Site site = FIRST;
+    for (int services : List.of(600, 1_000, 1_001)) {
+      site = FIRST.with(Shop.withServices(services));
+      file.write(site);
+    }
+    return site;
+  }
+
+  @Test
+  void a_deployment_writes_each_row_once() throws IOException {
+    String stamp = FileStamp.of(table);
+    Site grown = grow();
+
+    assertThat(FileStamp.of(table)).isEqualTo(stamp);
+    assertThat(Files.size(table.resolveSibling("network-changes.2.json"))).isLessThan(2_000);
+    assertThat(afterRestart()).contains(grown);
+  }
+
+  @Test
+  void a_chain_that_would_outgrow_its_table_is_joined() {
+    grow();
+    file.write(SECOND);
+
+    assertThat(data.resolve("agent")).isDirectoryNotContaining("glob:**/network-changes*");
+    assertThat(afterRestart()).contains(SECOND);
+  }
+
+  @Test
+  void a_deleted_link_is_made_up_for_with_the_next_change() throws IOException {
+    grow();
+    Files.delete(changes);
+    Site next = FIRST.with(Shop.withServices(1_002));
+    file.write(next);
+
+    assertThat(afterRestart()).contains(next);
+  }
+
+  @Test
+  void a_damaged_link_voids_the_table() throws IOException {
+    grow();
+    Files.writeString(table.resolveSibling("network-changes.1.json"), "{");
+
+    assertThat(afterRestart()).isEmpty();
+    assertThat(afterRestart()).isEmpty();
+  }
 }
