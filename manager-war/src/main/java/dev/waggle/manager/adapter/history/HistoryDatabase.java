@@ -186,11 +186,13 @@ final class HistoryDatabase implements AutoCloseable {
    * database's own words: a node that only writes need not load the parser of the other ones.
    */
   void prune(long maxRows, Instant oldest) {
+    long horizon = HistoryEntity.micros(oldest);
+    long rows = rows();
     String deleted =
-        "(at_micros < "
-            + HistoryEntity.micros(oldest)
-            + (maxRows >= rows() ? "" : " or " + beyond(maxRows))
-            + ")";
+        "(" + (maxRows >= rows ? "at_micros < " + horizon : beyond(rows, maxRows, horizon)) + ")";
+    if (rows() < rows) {
+      return; // another manager has pruned a shared database meanwhile, so the counts are wrong
+    }
     change(
         em -> {
           em.createNativeQuery(NOTE_DELETED.formatted(deleted)).executeUpdate();
@@ -199,15 +201,25 @@ final class HistoryDatabase implements AutoCloseable {
         });
   }
 
-  /** The condition for the rows that there is no room for; there are more than {@code maxRows}. */
-  private String beyond(long maxRows) {
-    long asked = Math.min(maxRows / 2, number("select count(*) from history where " + ASKED, 0));
-    String others =
-        asked == 0 ? "true" : "not (" + ASKED + " and at_micros >= " + atRow(ASKED, asked) + ")";
-    long count = number("select count(*) from history where " + others, 0);
-    return count <= maxRows - asked
-        ? "false"
-        : others + " and at_micros < " + atRow(others, maxRows - asked);
+  /**
+   * The condition for the rows that are too old, or that there is no room for. It begins with a
+   * bound for the index: a scan of a full table takes seconds.
+   */
+  private String beyond(long rows, long maxRows, long horizon) {
+    long allAsked = number("select count(*) from history where " + ASKED);
+    long asked = Math.min(maxRows / 2, allAsked);
+    String others = "not (" + ASKED + ")";
+    long count = rows - allAsked;
+    if (asked < allAsked) {
+      others =
+          asked == 0
+              ? "true"
+              : "not (" + ASKED + " and at_micros >= " + atRow(ASKED, allAsked - asked) + ")";
+      count = number("select count(*) from history where " + others);
+    }
+    long surplus = count - (maxRows - asked);
+    long bound = surplus > 0 ? Math.max(horizon, atRow(others, surplus)) : horizon;
+    return "at_micros < " + bound + " and (at_micros < " + horizon + " or " + others + ")";
   }
 
   /** The last entry of which a row was deleted; 0 if none was. */
@@ -230,28 +242,25 @@ final class HistoryDatabase implements AutoCloseable {
     return rows() == 0
         ? Optional.empty()
         : Optional.of(
-            Instant.EPOCH.plus(number("select min(at_micros) from history", 0), ChronoUnit.MICROS));
+            Instant.EPOCH.plus(number("select min(at_micros) from history"), ChronoUnit.MICROS));
   }
 
   private long rows() {
-    return number("select count(*) from history", 0);
+    return number("select count(*) from history");
   }
 
-  /** When the row was written that is the {@code n}-th from the newest. */
+  /** When the row was written that follows the {@code n} oldest. */
   private long atRow(String among, long n) {
     return number(
-        "select at_micros from history where " + among + " order by at_micros desc", n - 1);
+        "select coalesce((select at_micros from history where "
+            + among
+            + " order by at_micros limit 1 offset "
+            + n
+            + "), 0)");
   }
 
-  private long number(String sql, long row) {
-    return ask(
-        em ->
-            ((Number)
-                    em.createNativeQuery(sql)
-                        .setFirstResult(Math.toIntExact(row))
-                        .setMaxResults(1)
-                        .getSingleResult())
-                .longValue());
+  private long number(String sql) {
+    return ask(em -> ((Number) em.createNativeQuery(sql).getSingleResult()).longValue());
   }
 
   void change(Consumer<EntityManager> work) {
