@@ -36,8 +36,11 @@ import java.util.function.Predicate;
 public final class TableFeeds {
   private static final int MESSAGES_PER_MILLI = 5;
 
-  /** A lean row has 16 bytes on average, so this is about 32 MB a second. */
-  private static final int ROWS_PER_MILLI = 2_000;
+  /** Many rows mean that more follow, and each step costs every node a change of its kernel. */
+  private static final int ROWS_PER_MILLI = 100;
+
+  /** A drain takes two steps or three. */
+  private static final int ROWS_PER_MILLI_IN_A_DRAIN = 500;
 
   /** A task starts only when its node has its row, and a drain waits five seconds at most. */
   private static final long LONGEST_REST_MILLIS = 2_000;
@@ -138,7 +141,10 @@ public final class TableFeeds {
     List<Delivery> news = step(state, fence, nowMillis);
     long messages = news.stream().mapToLong(one -> one.nodes().size()).sum();
     long rows = news.stream().mapToLong(one -> (long) one.rows() * one.nodes().size()).sum();
-    long rest = messages / MESSAGES_PER_MILLI + rows / ROWS_PER_MILLI;
+    boolean drains = table.filter(all -> !all.leaving().isEmpty()).isPresent();
+    long rest =
+        messages / MESSAGES_PER_MILLI
+            + rows / (drains ? ROWS_PER_MILLI_IN_A_DRAIN : ROWS_PER_MILLI);
     pace.rest(feeds.size(), Math.min(rest, LONGEST_REST_MILLIS), nowMillis);
     return news;
   }
