@@ -18,9 +18,10 @@ final class RowHash {
       new ClassValue<>() {
         @Override
         protected List<Method> computeValue(Class<?> type) {
-          return Arrays.stream(type.getRecordComponents())
-              .map(RecordComponent::getAccessor)
-              .toList();
+          List<Method> accessors =
+              Arrays.stream(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
+          accessors.forEach(Method::trySetAccessible); // or each call looks up its caller
+          return accessors;
         }
       };
 

@@ -19,7 +19,13 @@ public final class Printable {
 
   /** The text with a space for each control character, so that its words stay apart. */
   public static String line(String text) {
-    return CONTROL.matcher(text).replaceAll(" ");
+    // Each report of each task passes here, and most are plain ASCII.
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) < ' ' || text.charAt(i) > '~') {
+        return CONTROL.matcher(text).replaceAll(" ");
+      }
+    }
+    return text;
   }
 
   /** The text, or its start, in at most so many chars. A surrogate pair is never split. */

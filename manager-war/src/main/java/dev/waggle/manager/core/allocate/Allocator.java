@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -282,7 +283,18 @@ public final class Allocator implements Decider {
   private static List<Task> dueTasks(Draft draft, Set<ServiceId> services) {
     ClusterState state = draft.state();
     Set<TaskId> due = draft.changedTasks();
-    services.forEach(id -> state.tasksOf(id).forEach(task -> due.add(task.id())));
+    Map<NodeId, Boolean> down = new HashMap<>();
+    Predicate<NodeId> isDown =
+        node -> down.computeIfAbsent(node, id -> TaskAllocation.isDown(state, id));
+    Predicate<Task> mayDiffer =
+        task ->
+            task.state().isBefore(TaskState.ASSIGNED)
+                || (task.networksAttachments().isPresent()
+                    && (task.state().isTerminal() || task.nodeId().filter(isDown).isPresent()));
+    services.stream()
+        .flatMap(id -> state.tasksOf(id).stream())
+        .filter(mayDiffer)
+        .forEach(task -> due.add(task.id()));
     draft.changedNodes().stream()
         .flatMap(node -> state.tasksOn(node).stream())
         .filter(
@@ -292,9 +304,7 @@ public final class Allocator implements Decider {
         .forEach(task -> due.add(task.id()));
     return due.stream()
         .flatMap(id -> state.tasks().get(id).stream())
-        .filter(
-            task ->
-                task.state().isBefore(TaskState.ASSIGNED) || task.networksAttachments().isPresent())
+        .filter(mayDiffer)
         .sorted(
             Comparator.comparing((Task task) -> !isSuccessor(task))
                 .thenComparingLong(task -> task.bookkeeping().createdAtMillis())

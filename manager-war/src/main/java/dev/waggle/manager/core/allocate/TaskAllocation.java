@@ -11,6 +11,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Network;
@@ -50,13 +51,18 @@ record TaskAllocation(
     }
     if (task.networksAttachments().isPresent() && !mayRun(task)) {
       draft.put(released(task));
-    } else if (task.nodeId()
-        .flatMap(draft.state().nodes()::get)
-        .filter(node -> node.status().state() == NodeState.DOWN)
-        .isPresent()) {
+    } else if (task.nodeId().filter(node -> isDown(draft.state(), node)).isPresent()) {
       draft.put(with(task, task.attachmentsOrEmpty().stream().map(this::whileDown).toList()));
     }
     return Optional.empty();
+  }
+
+  static boolean isDown(ClusterState state, NodeId id) {
+    return state
+        .nodes()
+        .get(id)
+        .filter(node -> node.status().state() == NodeState.DOWN)
+        .isPresent();
   }
 
   /**

@@ -24,7 +24,9 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.task.TaskState;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -109,21 +111,21 @@ public final class AssignmentPlanner {
   /** What the node must know to come from one state to the other; empty if nothing. */
   static Optional<AssignmentChange> between(
       ClusterState before, ClusterState after, NodeId node, long term, long sequence) {
+    Map<TaskId, Task> known = new LinkedHashMap<>();
+    before.tasksOn(node).forEach(task -> known.put(task.id(), task));
     List<AssignedTask> changed =
         after.tasksOn(node).stream()
             .filter(AssignmentPlanner::isAssigned)
             .filter(
                 task ->
-                    isNewsToAgent(before.tasks().get(task.id()), task)
+                    isNewsToAgent(Optional.ofNullable(known.get(task.id())), task)
                         || !login(before, task).equals(login(after, task)))
             .map(task -> assigned(after, task))
             .toList();
+    after.tasksOn(node).forEach(task -> known.remove(task.id()));
     List<TaskId> removed =
-        before.tasksOn(node).stream()
-            .filter(AssignmentPlanner::isAssigned)
-            .map(Task::id)
-            .filter(id -> !after.tasks().contains(id))
-            .toList();
+        known.values().stream().filter(AssignmentPlanner::isAssigned).map(Task::id).toList();
+
     NeededPayloads held = NeededPayloads.of(before, node);
     NeededPayloads needed = NeededPayloads.of(after, node);
     AssignmentChange change =

@@ -27,8 +27,11 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -44,16 +47,48 @@ public final class ConstraintEnforcer implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    for (NodeId id : draft.changedNodes()) {
+    Map<ServiceId, Boolean> known = new HashMap<>();
+    Predicate<ServiceId> asks =
+        service -> known.computeIfAbsent(service, id -> asksOfNodes(draft.state(), id));
+    List<NodeId> nodes =
+        draft.changedNodes().stream()
+            .filter(
+                id ->
+                    draft.state().tasksOn(id).stream()
+                        .anyMatch(
+                            task ->
+                                !assigned(task).isEmpty()
+                                    || task.serviceId().filter(asks).isPresent()))
+            .toList();
+    for (NodeId id : nodes) {
       draft.state().nodes().get(id).ifPresent(node -> enforceRunOptions(draft, context, node));
     }
     // The scheduler never binds more than fits, so only a change of the node can make it too small.
-    for (NodeId id : draft.changedNodes()) {
+    for (NodeId id : nodes) {
       activeNode(draft.state(), id).ifPresent(node -> enforce(draft, context, node));
     }
-    for (ServiceId id : draft.dirtyServices()) {
-      enforceConstraints(draft, context, DirtyPlaces.tasks(draft, id));
-    }
+    draft.dirtyServices().stream()
+        .filter(asks)
+        .forEach(id -> enforceConstraints(draft, context, DirtyPlaces.tasks(draft, id)));
+  }
+
+  /** Whether any of its specs could evict a task. After an election all tasks are checked. */
+  private static boolean asksOfNodes(ClusterState state, ServiceId id) {
+    return state
+            .services()
+            .get(id)
+            .filter(service -> asksOfNodes(service.spec().taskTemplateOrEmpty()))
+            .isPresent()
+        || state
+            .specsOf(id)
+            .anyMatch(
+                spec ->
+                    asksOfNodes(spec.taskTemplate()) || spec.policiesOrNone().run().isPresent());
+  }
+
+  private static boolean asksOfNodes(TaskSpec spec) {
+    return !spec.placementOrDefault().constraintsOrEmpty().isEmpty()
+        || !spec.reservations().equals(Resources.NONE);
   }
 
   /** Consent is about what the container has: neither a pause nor an update lets the task stay. */

@@ -17,7 +17,6 @@ import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -40,7 +39,7 @@ public final class TaskReaper implements Decider {
           .forEach(draft::remove);
       Optional<UpdateRun> run = runOf(draft.state(), service);
       draft.state().services().get(service).stream()
-          .flatMap(found -> DirtyPlaces.of(draft, found).values().stream())
+          .flatMap(found -> DirtyPlaces.withHistory(draft, found).values().stream())
           .filter(slot -> slot.size() > 1)
           .forEach(slot -> trim(draft, slot, run));
       unusedSpecs(draft.state(), service).forEach(draft::remove);
@@ -110,12 +109,8 @@ public final class TaskReaper implements Decider {
   private static List<RetainedSpec> unusedSpecs(ClusterState state, ServiceId id) {
     Optional<Long> current =
         state.services().get(id).map(service -> service.bookkeeping().specVersion());
-    String prefix = id.value() + ".";
     return state
-        .retainedSpecs()
-        .from(prefix)
-        .takeWhile(row -> row.getKey().startsWith(prefix))
-        .map(Map.Entry::getValue)
+        .specsOf(id)
         .filter(spec -> !current.equals(Optional.of(spec.specVersion())))
         .filter(spec -> !state.slotsOf(id).hasSpec(spec.specVersion()))
         .toList();

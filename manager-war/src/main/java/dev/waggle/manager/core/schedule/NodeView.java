@@ -28,6 +28,7 @@ final class NodeView {
   private final ClusterState state;
   private final Node node;
   private final boolean hasSession;
+  private final Map<ServiceId, Integer> placed = new HashMap<>();
   private int activeTasks;
   private Optional<Load> load = Optional.empty();
 
@@ -60,7 +61,7 @@ final class NodeView {
   }
 
   int activeTasksOf(ServiceId service) {
-    return load().activeByService.getOrDefault(service, 0);
+    return load().activeByService.getOrDefault(service, 0) + placed.getOrDefault(service, 0);
   }
 
   FreeResources free() {
@@ -73,10 +74,13 @@ final class NodeView {
 
   /** Puts a task on the node; the answer is the generic resources that it is given. */
   List<GenericResource> place(Demand demand) {
+    activeTasks++;
+    placed.merge(demand.service(), 1, Integer::sum);
+    if (!demand.reserves() && demand.hostPorts().isEmpty()) {
+      return List.of();
+    }
     List<GenericResource> given = free().choose(demand.reservations());
     load().hold(demand.reservations(), given, demand.hostPorts());
-    load().activeByService.merge(demand.service(), 1, Integer::sum);
-    activeTasks++;
     return given;
   }
 

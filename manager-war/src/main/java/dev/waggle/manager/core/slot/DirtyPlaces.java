@@ -6,7 +6,9 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,6 +31,25 @@ public final class DirtyPlaces {
 
   /** Their tasks. A service that is gone has no places, so of it only the changed tasks. */
   public static List<Task> tasks(Draft draft, ServiceId id) {
+    return draft.inDirtySlots(id, () -> read(draft, id));
+  }
+
+  /** Those with several tasks, or with one that has ended. */
+  public static SortedMap<Place, List<Task>> withHistory(Draft draft, Service service) {
+    List<Task> tasks = tasks(draft, service.id());
+    Set<Place> seen = new HashSet<>();
+    Set<Place> found = new HashSet<>();
+    for (Task task : tasks) {
+      Place place = Place.of(service, task);
+      if (!seen.add(place) || task.state().isTerminal()) {
+        found.add(place);
+      }
+    }
+    return Place.group(
+        service, tasks.stream().filter(task -> found.contains(Place.of(service, task))).toList());
+  }
+
+  private static List<Task> read(Draft draft, ServiceId id) {
     ClusterState state = draft.state();
     if (draft.isWhollyDirty(id)) {
       return state.tasksOf(id);

@@ -214,6 +214,15 @@ public final class ClusterState {
     return slotsOf(service).in(slot).stream().map(id -> tasks().get(id).orElseThrow()).toList();
   }
 
+  /** The kept specs of the service, be it removed. */
+  public Stream<RetainedSpec> specsOf(ServiceId service) {
+    String prefix = service.value() + ".";
+    return retainedSpecs()
+        .from(prefix)
+        .takeWhile(row -> row.getKey().startsWith(prefix))
+        .map(Map.Entry::getValue);
+  }
+
   /** Those of {@link #unassignedTasks} that are of the service. */
   public List<Task> unassignedTasksOf(ServiceId service) {
     Table<TaskId, Task> all = taskIndexes.unassigned();

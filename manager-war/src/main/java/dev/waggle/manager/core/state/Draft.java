@@ -256,6 +256,11 @@ public final class Draft {
     return marks.tasksOf(service);
   }
 
+  /** The tasks in the service's dirty slots, which are read anew only after a change of them. */
+  public List<Task> inDirtySlots(ServiceId service, Supplier<List<Task>> read) {
+    return marks.read.computeIfAbsent(service, id -> read.get());
+  }
+
   /** Ids of services that changed since the last round or in this one, also removed ones. */
   public SortedSet<ServiceId> dirtyServices() {
     return new TreeSet<>(marks.services.keySet());

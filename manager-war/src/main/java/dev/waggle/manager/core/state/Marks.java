@@ -8,6 +8,7 @@ import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.pcollections.ConsPStack;
@@ -22,6 +23,9 @@ final class Marks {
   final Set<NodeId> dirtyNodes = new HashSet<>();
   final Set<NodeId> changedNodes = new HashSet<>();
 
+  /** The tasks in a service's dirty slots, until its next mark: each decider asks for them. */
+  final Map<ServiceId, List<Task>> read = new HashMap<>();
+
   Marks copy() {
     Marks copy = new Marks();
     copy.services.putAll(services);
@@ -34,6 +38,7 @@ final class Marks {
   void add(ServiceId service) {
     services.putIfAbsent(service, ConsPStack.empty());
     wholeServices.add(service);
+    read.remove(service);
   }
 
   void add(NodeId node) {
@@ -44,6 +49,7 @@ final class Marks {
   void add(StoredObject object) {
     if (object instanceof Task task) {
       task.serviceId().ifPresent(id -> services.put(id, tasksOf(id).plus(task)));
+      task.serviceId().ifPresent(read::remove);
       task.nodeId().ifPresent(dirtyNodes::add);
     } else if (object instanceof Service service) {
       add(service.id());

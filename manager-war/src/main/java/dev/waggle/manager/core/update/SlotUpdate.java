@@ -41,11 +41,7 @@ record SlotUpdate(
    */
   static List<SlotUpdate> crowded(Draft draft, Service service) {
     ClusterState state = draft.state();
-    return DirtyPlaces.of(draft, service).entrySet().stream()
-        .filter(
-            slot ->
-                slot.getValue().size() > 1
-                    || slot.getValue().stream().anyMatch(task -> task.state().isTerminal()))
+    return DirtyPlaces.withHistory(draft, service).entrySet().stream()
         .map(
             slot -> new SlotUpdate(state, service, slot.getKey(), slot.getValue(), slot.getValue()))
         .filter(slot -> slot.wanted().size() > (slot.isDone() ? 0 : 1))
