@@ -92,4 +92,9 @@ final class ManagerPicker {
     last = Optional.empty();
     suspect = route.relay() ? suspect : Optional.of(route.manager());
   }
+
+  /** {@code route} is to be tried once more. */
+  void again(LeaderRoute route) {
+    waiting.add(0, route);
+  }
 }

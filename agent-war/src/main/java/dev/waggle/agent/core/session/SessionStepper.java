@@ -82,6 +82,8 @@ public final class SessionStepper {
   private long beatAtMillis;
   private long periodMillis;
   private long streamAtMillis;
+  private long askedMillis;
+  private long insistUntilMillis = Long.MIN_VALUE;
   private long newsWaitMillis = Long.MAX_VALUE;
 
   private enum Phase {
@@ -124,6 +126,7 @@ public final class SessionStepper {
     }
     if (phase == Phase.APART && nowMillis >= connectAtMillis) {
       phase = Phase.ASKING;
+      askedMillis = nowMillis;
       return new SessionAction.Connect();
     }
     if (phase == Phase.OPEN && !beating && nowMillis >= beatDueMillis()) {
@@ -186,6 +189,7 @@ public final class SessionStepper {
   public void opened(Duration period, long nowMillis) {
     phase = phase == Phase.OVER ? Phase.OVER : Phase.OPEN;
     failures = 0;
+    insistUntilMillis = Long.MIN_VALUE;
     asked.ifPresent(picker::succeeded);
     periodMillis = period.toMillis();
     beatAtMillis = nowMillis;
@@ -205,6 +209,8 @@ public final class SessionStepper {
   public void redirected(ManagerAddress leader) {
     asked.ifPresent(route -> picker.redirected(route, leader));
     apart(false, 0);
+    insistUntilMillis =
+        spreadMillis == 0 ? Long.MIN_VALUE : askedMillis + CONNECT_IN_A_CROWD.toMillis();
     connectAtMillis = Long.MIN_VALUE;
   }
 
@@ -237,6 +243,9 @@ public final class SessionStepper {
   public void ended(Ending how, long nowMillis) {
     if (how == Ending.BROKEN) {
       asked.ifPresent(picker::broken);
+    } else if (how == Ending.NO_SESSION && nowMillis < insistUntilMillis) {
+      // A leader that refuses so soon is crowded. A relay would cost it the same handshakes.
+      asked.ifPresent(picker::again);
     }
     apart(how != Ending.NO_SESSION, how == Ending.NO_SESSION ? failures + 1 : 0);
     long longest = Math.max(spreadMillis, pauseMillis);

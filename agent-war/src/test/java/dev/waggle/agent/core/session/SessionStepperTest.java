@@ -206,4 +206,20 @@ class SessionStepperTest {
     assertThat(stepper.mayStream(now + millis - 1)).isFalse();
     assertThat(stepper.mayStream(now + millis)).isTrue();
   }
+
+  @Test
+  void a_crowded_leader_is_asked_again_before_a_relay() {
+    stepper.swarmHas(1_000);
+    connect();
+    stepper.redirected(LEADER);
+    List<Boolean> relays = new ArrayList<>();
+    for (int attempt = 0; attempt < 3; attempt++) {
+      assertThat(stepper.next(now)).isEqualTo(new Connect());
+      relays.add(stepper.pick(List.of(MANAGER, LEADER), SELF).orElseThrow().relay());
+      stepper.ended(Ending.NO_SESSION, now);
+      pause();
+    }
+
+    assertThat(relays).containsExactly(false, false, true);
+  }
 }

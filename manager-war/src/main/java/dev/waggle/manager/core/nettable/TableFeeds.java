@@ -48,7 +48,7 @@ public final class TableFeeds {
   /** A new table is built so many tasks a step, so that writes and sessions get their turns. */
   private static final int TASKS_PER_STEP = 2_000;
 
-  /** Then the rest is built at once: drains wait for the table. */
+  /** Then the steps are larger: drains wait for the table. */
   private static final long LONGEST_BUILD_MILLIS = 1_000;
 
   private static final SortedMap<String, Leaving> NONE_LEAVES = Collections.emptySortedMap();
@@ -200,7 +200,7 @@ public final class TableFeeds {
       table = Optional.of(new SwarmTable(state));
       builtByMillis = nowMillis + LONGEST_BUILD_MILLIS;
     }
-    int tasks = nowMillis < builtByMillis ? TASKS_PER_STEP : Integer.MAX_VALUE;
+    int tasks = nowMillis < builtByMillis ? TASKS_PER_STEP : 4 * TASKS_PER_STEP;
     return table.orElseThrow().build(state, audience.silent(), tasks);
   }
 

@@ -10,12 +10,16 @@ import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import dev.waggle.node.Threads;
 import io.netty.channel.Channel;
 import io.netty.channel.epoll.EpollDomainSocketChannel;
 import io.netty.channel.unix.PeerCredentials;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 
@@ -26,6 +30,9 @@ final class FrontInitializer {
   private final ConnectionLimit clients;
   private final Strangers strangers;
 
+  /** Computes a crowd's handshakes beside the event loops. Its thread ends when it is idle. */
+  private final Executor crowd;
+
   private FrontInitializer(GateContext context, boolean local) {
     this.context = context;
     GateLimits limits = context.limits();
@@ -35,6 +42,15 @@ final class FrontInitializer {
     // Places of their own: no tool can take those of the agents.
     this.clients = new ConnectionLimit(limits.connections() / 4, limits.connectionsPerNode());
     this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
+    this.crowd =
+        new ThreadPoolExecutor(
+            0,
+            1,
+            1,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(limits.strangers()),
+            work -> Threads.daemon("gate-handshakes", work),
+            new ThreadPoolExecutor.CallerRunsPolicy());
   }
 
   static FrontInitializer local(GateContext context) {
@@ -57,7 +73,8 @@ final class FrontInitializer {
       channel.close();
       return;
     }
-    SslHandler ssl = new SslHandler(tls.get());
+    SslHandler ssl =
+        strangers.isInCrowd(peer) ? new SslHandler(tls.get(), crowd) : new SslHandler(tls.get());
     ssl.setHandshakeTimeout(context.limits().head().toMillis(), TimeUnit.MILLISECONDS);
     channel
         .pipeline()
@@ -91,6 +108,7 @@ final class FrontInitializer {
 
   private void letIn(Channel channel, Caller caller, String peer) {
     if (caller.amongst(context.trust().managers()).isManager()) {
+      strangers.favour(peer);
       // It forwards what others ask it, and has counted those at its own listeners.
       FrontHandler.install(channel, context, caller, peer);
       return;

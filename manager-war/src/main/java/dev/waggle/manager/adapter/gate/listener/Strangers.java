@@ -5,10 +5,11 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.netty.channel.Channel;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -20,6 +21,9 @@ import java.util.function.Predicate;
  * limit, it evicts the oldest one of the address that has most. A connection younger than five
  * seconds is evicted only if its address has at least two more than the new one's. Otherwise the
  * new connection is refused.
+ *
+ * <p>After an election all agents dial at once. The managers' addresses then have a few places
+ * beyond the total, or no follower could forward a write.
  */
 final class Strangers {
   /**
@@ -27,11 +31,20 @@ final class Strangers {
    */
   private static final long UNDISTURBED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+  private static final int MOST_FAVOURED = 16;
+  private static final int PLACES_OF_FAVOURED = 16;
+
+  /** So many handshakes hold up an event loop noticeably. */
+  private static final int CROWD = 16;
+
   private record Place(Channel channel, String address, long since) {}
 
   private final int inAll;
   private final int perAddress;
   private final List<Place> taken = new ArrayList<>();
+
+  /** The one that was seen last comes last. */
+  private final Set<String> favoured = new LinkedHashSet<>();
 
   Strangers(int inAll, int perAddress) {
     this.inAll = inAll;
@@ -49,8 +62,9 @@ final class Strangers {
     Optional<Place> inTheWay = Optional.empty();
     if (own >= perAddress) {
       inTheWay = oldest(place -> place.address().equals(address));
-    } else if (taken.size() >= inAll) {
-      long most = Collections.max(held.values());
+    } else if (taken.size() >= inAll && !isFavoured(address, own + 1)) {
+      held.entrySet().removeIf(one -> isFavoured(one.getKey(), one.getValue()));
+      long most = held.values().stream().max(Long::compare).orElse(0L);
       inTheWay = oldest(place -> held.getOrDefault(place.address(), 0L) == most);
     }
     if (inTheWay.isPresent()) {
@@ -72,5 +86,23 @@ final class Strangers {
 
   synchronized void leave(Channel channel) {
     taken.removeIf(place -> place.channel() == channel);
+  }
+
+  /** A manager has authenticated from there. */
+  synchronized void favour(String address) {
+    favoured.remove(address);
+    favoured.add(address);
+    if (favoured.size() > MOST_FAVOURED) {
+      favoured.remove(favoured.iterator().next());
+    }
+  }
+
+  private boolean isFavoured(String address, long places) {
+    return favoured.contains(address) && places <= PLACES_OF_FAVOURED;
+  }
+
+  /** Whether a handshake from there is one of many, and may wait. */
+  synchronized boolean isInCrowd(String address) {
+    return taken.size() > CROWD && !favoured.contains(address);
   }
 }

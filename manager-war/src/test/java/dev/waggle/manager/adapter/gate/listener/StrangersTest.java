@@ -83,4 +83,21 @@ class StrangersTest {
       strangers.enter(new EmbeddedChannel(), address, now);
     }
   }
+
+  @Test
+  void a_manager_gets_through_a_crowd_and_is_not_evicted_by_it() {
+    Strangers port = new Strangers(20, 2);
+    port.favour("manager");
+    for (int agent = 0; agent < 20; agent++) {
+      port.enter(new EmbeddedChannel(), "agent" + agent, 0);
+    }
+
+    assertThat(port.enter(first, "manager", 0)).isTrue();
+    assertThat(port.enter(second, "manager", 0)).isTrue();
+    assertThat(port.enter(third, "manager", 0)).isFalse();
+    assertThat(port.enter(next, "late", 0)).isFalse();
+    assertThat(first.isOpen()).isTrue();
+    assertThat(port.isInCrowd("agent0")).isTrue();
+    assertThat(port.isInCrowd("manager")).isFalse();
+  }
 }
