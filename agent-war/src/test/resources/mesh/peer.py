@@ -50,7 +50,7 @@ def serve(port):
 
 
 def connect(protocol, address, port, source="", source_port=0):
-    connection = socket.socket(type=KINDS[protocol])
+    connection = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET, KINDS[protocol])
     connection.settimeout(PATIENCE)
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     connection.bind((source, int(source_port)))

@@ -115,6 +115,33 @@ const rebalance = () =>
       </div>`,
   );
 
+/** @param {boolean} on */
+function changeIpv6(on) {
+  formDialog({
+    title: "Change IPv6",
+    confirm: "Save",
+    intro: "Check each machine's firewall first: its IPv4 rules do not apply to IPv6.",
+    fields: [onOrOff("IPv6", "IPv6", on)],
+    submit: async ({ IPv6 }) => {
+      await request("POST", SETTINGS, { IPv6: IPv6 === "on" });
+      toast(`IPv6 is ${IPv6}`);
+    },
+  });
+}
+
+const ipv6 = () =>
+  loaded(
+    read(SETTINGS),
+    ({ IPv6 }) =>
+      html`<div class="card value">
+        <div>
+          <strong id="ipv6">${IPv6 ? "On" : "Off"}</strong>
+          <p class="muted">Tasks see the node's address in place of an IPv6 client's.</p>
+        </div>
+        ${action("Change", () => changeIpv6(IPv6), { role: "administrator", of: "IPv6" })}
+      </div>`,
+  );
+
 /** @param {boolean} on @param {number} minutes */
 function changeCleanup(on, minutes) {
   formDialog({
@@ -227,6 +254,7 @@ export function settingsPage({ query }) {
   )}
   ${setting("Rebalancing", "Moves tasks to nodes that have fewer, for each service where that is safe.", rebalance())}
   ${setting("Image clean-up", "Nodes remove images that they have pulled and that no service needs.", cleanup())}
+  ${setting("IPv6", "Published ports answer on IPv6, on each node that has such an address.", ipv6())}
   ${setting("Managers", "Each manager's version, compared with the one that serves this page.", managers())}
   ${setting("History", "How far the history of this manager reaches back.", reach())}
   ${may("administrator") ? access() : nothing}

@@ -156,7 +156,8 @@ final class Article {
                     Optional.empty(),
                     Optional.of(true),
                     Optional.of(true),
-                    Optional.of(Duration.ofMinutes(1)))
+                    Optional.of(Duration.ofMinutes(1)),
+                    Optional.empty())
                 .command());
     world.pass(POLICIES);
     assertThat(operator.spread(SERVICE).values()).containsExactlyInAnyOrder(7, 7, 6);

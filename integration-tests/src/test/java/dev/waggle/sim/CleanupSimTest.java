@@ -63,7 +63,8 @@ class CleanupSimTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(true),
-                    Optional.of(Duration.ofMinutes(1)))
+                    Optional.of(Duration.ofMinutes(1)),
+                    Optional.empty())
                 .command());
 
     world.pass(3 * ImageSweeper.ASK_MILLIS);

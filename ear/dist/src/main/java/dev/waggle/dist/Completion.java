@@ -40,7 +40,7 @@ final class Completion {
       """;
 
   /** Such as {@code [cleanup=on|off]}. */
-  private static final Pattern SETTING = Pattern.compile("\\[([a-z][a-z-]*)=([^]]+)]");
+  private static final Pattern SETTING = Pattern.compile("\\[([a-z][a-z0-9-]*)=([^]]+)]");
 
   private Completion() {}
 

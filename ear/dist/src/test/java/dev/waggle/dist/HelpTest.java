@@ -66,6 +66,7 @@ class HelpTest {
     "console --role o, operator",
     "console end all --k, --keep-made",
     "settings cl, cleanup= cleanup-after=",
+    "settings ip, ipv6=",
     "settings grace = 9s rebalance =, on off",
     "explain --, --data-dir --rebalance",
     "stack '', config plan deploy rollback history export",

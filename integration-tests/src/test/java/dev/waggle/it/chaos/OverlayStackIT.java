@@ -132,6 +132,25 @@ class OverlayStackIT {
   }
 
   @Test
+  void a_new_swarm_answers_on_ipv6_until_it_is_switched_off() {
+    for (int host : List.of(1, 2, 3, OUTSIDE)) {
+      swarm.on(host, "ip address add fd51::" + host + "/64 dev eth0 nodad");
+    }
+    String ask = "echo | busybox nc -w 5 fd51::%d 8081 2>&1; true";
+    ALL.forEach(
+        host -> soon(() -> assertThat(swarm.on(OUTSIDE, ask.formatted(host))).contains("shop_db")));
+
+    swarm.on(
+        1,
+        "curl -fsS --unix-socket %s --json '{\"IPv6\":false}' http://x/waggle/v1/settings"
+            .formatted(swarm.faults().nodes().socket(1)));
+
+    ALL.forEach(
+        host -> soon(() -> assertThat(swarm.on(OUTSIDE, ask.formatted(host))).contains("refused")));
+    swarm.ask(8081, ALL);
+  }
+
+  @Test
   void a_port_answers_the_machines_and_their_tasks_too() {
     Reply.answered(swarm.tryFrom(2, "127.0.0.1:8080 " + swarm.targets(8080, ALL)));
     swarm.ask(2, "shop_web", swarm.targets(8080, ALL));

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param slices of an attachable network: by node id, the subnet that its engine hands out
  * @param leasing empty unless it is attachable and all managers know leases
  * @param description empty from an older leader
+ * @param ipv6Ports of an ingress network: whether published ports answer on IPv6, too
  */
 @RecordBuilder
 public record NetworkRow(
@@ -36,7 +37,8 @@ public record NetworkRow(
     boolean attachable,
     Map<String, String> slices,
     Optional<Leasing> leasing,
-    Optional<Description> description)
+    Optional<Description> description,
+    boolean ipv6Ports)
     implements NetworkRowBuilder.With {
   public NetworkRow {
     slices = Copies.of(slices);

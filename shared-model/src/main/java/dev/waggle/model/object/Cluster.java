@@ -213,19 +213,21 @@ public record Cluster(
    * @param rebalance whether tasks move to nodes that come back
    * @param cleanup whether nodes remove unused images that they have pulled
    * @param cleanupAfter how long such an image must have been unused
+   * @param ipv6 whether published ports answer on IPv6. An older leader drops it, which closes them
    */
   public record Settings(
-      Duration grace, boolean rebalance, boolean cleanup, Duration cleanupAfter) {
+      Duration grace, boolean rebalance, boolean cleanup, Duration cleanupAfter, boolean ipv6) {
     private static final Duration WEEK = Duration.ofDays(7);
 
-    /** 30 s, and tasks and images stay where they are. */
-    public static final Settings DEFAULT = new Settings(Duration.ofSeconds(30), false, false, WEEK);
+    /** Of a new swarm. An upgraded one has no IPv6: its firewalls may know only IPv4. */
+    public static final Settings DEFAULT =
+        new Settings(Duration.ofSeconds(30), false, false, WEEK, true);
 
     public Settings {
       cleanupAfter = cleanupAfter.isZero() ? WEEK : cleanupAfter; // older versions store none
     }
 
-    /** Whether an older leader would ignore or drop one of them. */
+    /** Whether an older leader would ignore or drop a policy. */
     public boolean needPolicies() {
       return rebalance || cleanup || !cleanupAfter.equals(WEEK);
     }

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -97,7 +96,8 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
         throw new NetworkFailure(whyNot(loud, HostNeeds.CONFINEMENT));
       }
     }
-    return find(pidFile).orElseThrow(() -> new NetworkFailure("dnsmasq exited immediately"));
+    return HostFiles.process(pidFile)
+        .orElseThrow(() -> new NetworkFailure("dnsmasq exited immediately"));
   }
 
   static String whyNot(Programs.Ended failed, Confinement confinement) {
@@ -106,15 +106,6 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
         .filter(any -> failed.err().contains("Permission denied"))
         .map(cause -> cause + ": " + Confinement.ALLOW_DNSMASQ)
         .orElseGet(failed::complaint);
-  }
-
-  /** A number may be another program's by now: the command line tells. */
-  static Optional<ProcessHandle> find(Path pidFile) {
-    return Optional.of(HostFiles.read(pidFile).strip())
-        .filter(pid -> pid.matches("[0-9]{1,9}"))
-        .map(Long::parseLong)
-        .filter(pid -> commandLine(pid).contains("--pid-file=" + pidFile))
-        .flatMap(ProcessHandle::of);
   }
 
   /**
@@ -156,7 +147,8 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
   }
 
   static void end(ProcessHandle process) {
-    boolean tookNullDevice = commandLine(process.pid()).contains("--log-facility=" + NULL_DEVICE);
+    boolean tookNullDevice =
+        HostFiles.commandLine(process.pid()).contains("--log-facility=" + NULL_DEVICE);
     process.destroyForcibly();
     if (tookNullDevice) {
       giveBackNullDevice();
@@ -172,9 +164,5 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     } catch (IOException e) {
       LOG.log(Level.WARNING, "/dev/null does not belong to root: chown root /dev/null ({0})", e);
     }
-  }
-
-  private static String commandLine(long pid) {
-    return HostFiles.read(Path.of("/proc", String.valueOf(pid), "cmdline"));
   }
 }

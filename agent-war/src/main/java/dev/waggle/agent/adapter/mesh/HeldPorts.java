@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.NetworkChannel;
@@ -31,6 +32,7 @@ final class HeldPorts {
   private final Map<HostPort, NetworkChannel> held = new HashMap<>();
 
   private final Path served;
+  private Set<HostPort> ipv4Only = Set.of();
 
   /**
    * What cannot be held.
@@ -58,9 +60,11 @@ final class HeldPorts {
   /**
    * Holds these and no others. No socket holds a port while the node restarts, but its rules stay.
    * So a program that binds it then has got none of its clients, and does not get them later.
+   *
+   * @param proxied those of which the {@link Ipv6Proxies} hold the IPv6 side
    */
-  Taken keep(ClusterId swarm, Set<HostPort> wanted) {
-    Map<HostPort, String> taken = hold(wanted);
+  Taken keep(ClusterId swarm, Set<HostPort> wanted, Set<HostPort> proxied) {
+    Map<HostPort, String> taken = hold(wanted, proxied);
     Set<String> before = HostFiles.read(served).lines().collect(Collectors.toSet());
     Function<HostPort, String> line = port -> swarm.value() + " " + port;
     Set<HostPort> yielded = new HashSet<>(taken.keySet());
@@ -84,7 +88,12 @@ final class HeldPorts {
 
   /** Closes the sockets; the ports stay the mesh's. */
   void release() {
-    hold(Set.of());
+    hold(Set.of(), Set.of());
+  }
+
+  /** Until the next {@link #keep}. */
+  void release(HostPort port) {
+    Optional.ofNullable(held.remove(port)).ifPresent(HeldPorts::close);
   }
 
   /** The rules are gone: the ports are anybody's. */
@@ -94,17 +103,18 @@ final class HeldPorts {
   }
 
   /** Returns those that cannot be had, each with the reason. */
-  private Map<HostPort, String> hold(Set<HostPort> wanted) {
+  private Map<HostPort, String> hold(Set<HostPort> wanted, Set<HostPort> proxied) {
     for (HostPort port : List.copyOf(held.keySet())) {
-      if (!wanted.contains(port)) {
-        Optional.ofNullable(held.remove(port)).ifPresent(HeldPorts::close);
+      if (!wanted.contains(port) || proxied.contains(port) != ipv4Only.contains(port)) {
+        release(port);
       }
     }
+    ipv4Only = proxied;
     Map<HostPort, String> taken = new HashMap<>();
     for (HostPort port : wanted) {
       try {
         if (port.protocol() != PortProtocol.SCTP && !held.containsKey(port)) {
-          held.put(port, bind(port));
+          held.put(port, bind(port, proxied.contains(port)));
         }
       } catch (BindException e) {
         taken.put(
@@ -119,9 +129,17 @@ final class HeldPorts {
     return taken;
   }
 
-  private static NetworkChannel bind(HostPort port) throws IOException {
+  private static NetworkChannel bind(HostPort port, boolean ipv4Only) throws IOException {
     boolean tcp = port.protocol() == PortProtocol.TCP;
-    NetworkChannel socket = tcp ? SocketChannel.open() : DatagramChannel.open();
+    NetworkChannel socket;
+    if (ipv4Only) {
+      socket =
+          tcp
+              ? SocketChannel.open(StandardProtocolFamily.INET)
+              : DatagramChannel.open(StandardProtocolFamily.INET);
+    } else {
+      socket = tcp ? SocketChannel.open() : DatagramChannel.open();
+    }
     try {
       // Closed connections of the program before are not in the way, and later programs are
       // refused.

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 
 /**
  * Small texts in {@code /proc}, {@code /etc} and {@code /run}. Changes throw {@link
@@ -55,6 +56,19 @@ final class HostFiles {
     } catch (IOException e) {
       throw new NetworkFailure("cannot delete " + file + ": " + e, e);
     }
+  }
+
+  /** A number may be another program's by now: the command line must name the file. */
+  static Optional<ProcessHandle> process(Path pidFile) {
+    return Optional.of(read(pidFile).strip())
+        .filter(pid -> pid.matches("[0-9]{1,9}"))
+        .map(Long::parseLong)
+        .filter(pid -> commandLine(pid).contains("--pid-file=" + pidFile))
+        .flatMap(ProcessHandle::of);
+  }
+
+  static String commandLine(long pid) {
+    return read(Path.of("/proc", String.valueOf(pid), "cmdline"));
   }
 
   /** A setting below {@code net.ipv4}, by its path; empty if there is none. */

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public final class HostSurvey {
   private static final int DESTINATION = 1;
   private static final int MASK = 7;
+  private static final int SCOPE = 3;
 
   private HostSurvey() {}
 
@@ -61,6 +62,12 @@ public final class HostSurvey {
                                     number(line[DESTINATION]), Long.bitCount(number(line[MASK]))))))
             .toList(),
         nameservers());
+  }
+
+  /** Whether a device has an IPv6 address of global scope, which includes unique local ones. */
+  static boolean hasIpv6() {
+    return words("/proc/net/if_inet6")
+        .anyMatch(line -> line.length > SCOPE && line[SCOPE].equals("00"));
   }
 
   /** Behind the stub of systemd-resolved, those that it asks. */

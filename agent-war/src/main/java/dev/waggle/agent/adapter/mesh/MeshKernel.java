@@ -13,6 +13,7 @@ import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.id.ClusterId;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +34,7 @@ final class MeshKernel {
   private final Links links = new Links();
   private final KernelRoutes routes = new KernelRoutes();
   private final HeldPorts ports;
+  private final Ipv6Proxies proxies;
   private final Iptables firewall = new Iptables();
   private final Conntrack flows = new Conntrack();
   private final TunnelIntake intake = new TunnelIntake();
@@ -50,6 +52,7 @@ final class MeshKernel {
     this.rules = new Nftables(directory, intake);
     this.names = names;
     this.ports = new HeldPorts(directory);
+    this.proxies = new Ipv6Proxies(directory);
   }
 
   /**
@@ -71,12 +74,10 @@ final class MeshKernel {
     if (inspects) {
       inspectHost(ip);
     }
-    HeldPorts.Taken taken =
-        ports.keep(
-            site.swarm(),
-            asked.published().stream().map(MeshPlan.Published::port).collect(Collectors.toSet()));
+    HeldPorts.Taken taken = holdPorts(site.swarm(), asked, inspects);
     MeshPlan plan = asked.without(taken.yielded());
     List<String> troubles = new ArrayList<>(taken.troubles());
+    troubles.addAll(proxies.troubles());
     troubles.addAll(plan.troubles());
     boolean ownsAddress = host.owns(plan.machines().here().address());
 
@@ -102,7 +103,13 @@ final class MeshKernel {
                 plan,
                 nameRules,
                 new MeshRules.Host(
-                    ownsAddress, hasTimeouts, audit, host, source, HostSettings.engineLacksProxy()),
+                    ownsAddress,
+                    hasTimeouts,
+                    audit,
+                    host,
+                    source,
+                    HostSettings.engineLacksProxy(),
+                    proxies.ports()),
                 before.flatMap(any -> rules.last())),
             inspects);
     // A new task may be the first after a restart of the engine, which empties its chains.
@@ -141,6 +148,7 @@ final class MeshKernel {
   /** Takes away all but the bridges. */
   void remove() {
     inEffect = Optional.empty();
+    proxies.retain(List.of(), true);
     links.remove();
     tunnel.remove();
     names.remove();
@@ -153,6 +161,18 @@ final class MeshKernel {
 
   void releasePorts() {
     ports.release();
+  }
+
+  /** A port gets its proxy only after it was bound in both families: no program loses one. */
+  private HeldPorts.Taken holdPorts(ClusterId swarm, MeshPlan asked, boolean inspects) {
+    Set<MeshPlan.HostPort> wanted =
+        asked.published().stream().map(MeshPlan.Published::port).collect(Collectors.toSet());
+    proxies.retain(asked.ipv6Ports(), inspects);
+    HeldPorts.Taken taken = ports.keep(swarm, wanted, proxies.ports());
+    List<MeshPlan.HostPort> own = asked.without(taken.yielded()).ipv6Ports();
+    proxies.retain(own, false); // one that an earlier swarm has left would lead to that program
+    boolean released = proxies.start(own, ports::release);
+    return released ? ports.keep(swarm, wanted, proxies.ports()) : taken;
   }
 
   private void inspectHost(IpListings ip) {

@@ -239,7 +239,7 @@ final class Resolvers {
         if (parts.matches()) {
           String name = parts.group(1);
           ResolverFiles own = new ResolverFiles(directory, name);
-          Optional<ProcessHandle> process = Dnsmasq.find(file);
+          Optional<ProcessHandle> process = HostFiles.process(file);
           if (process.isEmpty()) {
             own.delete();
             HostFiles.delete(file);

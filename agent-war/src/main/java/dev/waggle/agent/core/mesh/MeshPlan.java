@@ -81,6 +81,13 @@ public record MeshPlan(
     return ingresses().stream().findFirst();
   }
 
+  /** The published ports that are to answer on IPv6. */
+  public List<HostPort> ipv6Ports() {
+    return ingress().filter(NetworkRow::ipv6Ports).isPresent()
+        ? published.stream().map(Published::port).toList()
+        : List.of();
+  }
+
   /** That one, and then its extensions. */
   List<NetworkRow> ingresses() {
     return networks.stream()

@@ -53,6 +53,7 @@ public final class MeshRules {
    * @param audit what its engine has
    * @param source the address that its kernel picks for a packet to an overlay
    * @param engineLacksProxy whether its engine runs without its userland proxy
+   * @param proxied the published ports on which its IPv6 proxies listen
    */
   public record Host(
       boolean ownsAddress,
@@ -60,10 +61,11 @@ public final class MeshRules {
       Audit audit,
       HostAddresses addresses,
       Optional<String> source,
-      boolean engineLacksProxy) {
+      boolean engineLacksProxy,
+      Set<MeshPlan.HostPort> proxied) {
     /** One with no route, beside a usual engine. */
     public Host(boolean ownsAddress, boolean hasTimeouts, Audit audit) {
-      this(ownsAddress, hasTimeouts, audit, HostAddresses.NONE, Optional.empty(), false);
+      this(ownsAddress, hasTimeouts, audit, HostAddresses.NONE, Optional.empty(), false, Set.of());
     }
   }
 

@@ -43,7 +43,7 @@ final class PortRules {
   }
 
   void write(MeshRules.Host host) {
-    ports();
+    ports(host.proxied());
     machines();
     answersByUdp();
     Consumer<String> nets = ip.set("nets", "type ipv4_addr; flags interval");
@@ -59,15 +59,19 @@ final class PortRules {
             .formatted(Marks.lacks(Marks.OVERLAY), HostRules.AS_GATEWAY));
   }
 
-  private void ports() {
+  private void ports(Set<MeshPlan.HostPort> proxied) {
     String type = "type inet_proto . inet_service";
     BiConsumer<String, String> ports = ip.map("ports", type + " : verdict");
-    Consumer<String> published = ip.set("published", type).andThen(ip6.set("published", type));
+    Consumer<String> published = ip.set("published", type);
+    Consumer<String> refusedByIpv6 = ip6.set("published", type);
     Balancer balancer = new Balancer(ip, Balancer.PUBLISHED, longLived);
     for (Published one : plan.published()) {
       String protocol = one.port().protocol().apiName();
       String key = protocol + " . " + one.port().number();
       published.accept(key);
+      if (one.backends().isEmpty() || !proxied.contains(one.port())) {
+        refusedByIpv6.accept(key);
+      }
       if (!one.backends().isEmpty()) {
         String chain = "p-" + protocol + "-" + one.port().number();
         ports.accept(key, "goto " + chain);
@@ -81,7 +85,7 @@ final class PortRules {
     String balance = "fib daddr type local meta l4proto . th dport vmap @ports";
     ip.rules("pre", balance);
     ip.rules("out", balance);
-    // Without a task, and by IPv6, a client is refused at once and can try the next address.
+    // Without a task, or an IPv6 proxy, a client is refused at once and can try the next address.
     String unserved = "ct state new meta l4proto . th dport @published ";
     for (RuleTable table : List.of(ip, ip6)) {
       table.rules(

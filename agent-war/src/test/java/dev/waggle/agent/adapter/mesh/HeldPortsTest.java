@@ -22,7 +22,7 @@ class HeldPortsTest {
 
   private HeldPorts.Taken keptBesideAProgram() throws IOException {
     try (ServerSocket program = new ServerSocket(number, 1, InetAddress.getLoopbackAddress())) {
-      HeldPorts.Taken taken = new HeldPorts(directory).keep(TestTasks.SWARM, published);
+      HeldPorts.Taken taken = new HeldPorts(directory).keep(TestTasks.SWARM, published, Set.of());
       assertThat(taken.troubles()).singleElement().asString().contains("" + program.getLocalPort());
       return taken;
     }
@@ -32,7 +32,7 @@ class HeldPortsTest {
   void a_program_that_binds_a_port_during_a_restart_does_not_get_its_clients() throws IOException {
     assertThat(keptBesideAProgram().yielded()).as("it was there first").isEqualTo(published);
     HeldPorts before = new HeldPorts(directory);
-    before.keep(TestTasks.SWARM, published);
+    before.keep(TestTasks.SWARM, published, Set.of());
     before.release();
 
     assertThat(keptBesideAProgram().yielded()).isEmpty();

@@ -16,7 +16,7 @@ class LeftoversTest {
   @Test
   void a_node_names_the_ports_that_nobody_keeps_unless_they_are_its_swarms(@TempDir Path mesh) {
     HeldPorts earlier = new HeldPorts(mesh);
-    earlier.keep(TestTasks.SWARM, Set.of(new HostPort(PortProtocol.SCTP, 8080)));
+    earlier.keep(TestTasks.SWARM, Set.of(new HostPort(PortProtocol.SCTP, 8080)), Set.of());
     earlier.release();
 
     Optional<ClusterId> another = Optional.of(new ClusterId("o".repeat(25)));

@@ -41,7 +41,8 @@ public final class LocalSites {
         false,
         Map.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 
   public static NodeRow node(NodeId id, String address) {

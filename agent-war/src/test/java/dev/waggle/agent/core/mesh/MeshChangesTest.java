@@ -16,6 +16,7 @@ import dev.waggle.model.spec.network.PortProtocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -79,7 +80,7 @@ class MeshChangesTest {
             MeshRules.of(
                     plan(Shop.TABLE),
                     NameRules.NONE,
-                    new MeshRules.Host(true, true, audit, host, Optional.empty(), false))
+                    new MeshRules.Host(true, true, audit, host, Optional.empty(), false, Set.of()))
                 .get(0)
                 .over(RuleTable.Found.NOTHING))
         .contains("engine { \"docker0\", \"shop0\" }");

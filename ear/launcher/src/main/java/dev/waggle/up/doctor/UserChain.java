@@ -27,6 +27,13 @@ final class UserChain {
               "nothing jumps to DOCKER-USER, so its rules close no port" + CURE,
               "iptables -I FORWARD -j DOCKER-USER   # until the next boot"));
     }
+    if (isOpenToIpv6(machine)) {
+      return Optional.of(
+          Finding.warn(
+              FIREWALL,
+              "IPv6 clients of published ports bypass the rules in DOCKER-USER, and ip6tables has none in INPUT (networking.md, Closing a published port)",
+              "waggle settings ipv6=off   # on a manager, unless the ports are to be open"));
+    }
     boolean engineUsesNftables =
         machine.refusal(List.of("nft", "list", "table", "ip", "docker-bridges"), "").isEmpty();
     return Optional.of(
@@ -38,5 +45,19 @@ final class UserChain {
                     + CURE,
                 "iptables -S DOCKER-USER")
             : Finding.ok(FIREWALL, "the rules in DOCKER-USER are in effect"));
+  }
+
+  private static boolean isOpenToIpv6(Machine machine) {
+    return machine
+            .processes()
+            .anyMatch(
+                process ->
+                    machine
+                        .read(process + "/cmdline")
+                        .matches("(?s).*--pid-file=/run/waggle-networks/[^/]+/ipv6-.*"))
+        && machine
+            .output(List.of("ip6tables", "-w", "-S", "INPUT"))
+            .strip()
+            .equals("-P INPUT ACCEPT");
   }
 }

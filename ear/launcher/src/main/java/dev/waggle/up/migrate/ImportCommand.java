@@ -89,6 +89,7 @@ public final class ImportCommand {
     report.line("");
     List<String> credentials = ServiceNotes.onCredentials(steps);
     credentials.forEach(report::line);
+    ServiceNotes.onIpv6(steps).ifPresent(report::line);
     if (!credentials.isEmpty()
         || steps.stream().flatMap(step -> step.notes().stream()).anyMatch(n -> n.startsWith(" "))) {
       report.line(

@@ -4,6 +4,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.ImageReference;
 import java.lang.reflect.RecordComponent;
@@ -76,5 +77,16 @@ final class ServiceNotes {
         }
       }
     }
+  }
+
+  /** Docker's routing mesh has no IPv6, so the operator's firewall rules may have none either. */
+  static Optional<String> onIpv6(List<Step> steps) {
+    return steps.stream()
+        .flatMap(step -> step.service().flatMap(ServiceSpec::endpointSpec).stream())
+        .filter(EndpointSpec::needsIngress)
+        .findAny()
+        .map(
+            any ->
+                "A new swarm's ports answer on IPv6, too. If your firewall knows only IPv4, run: waggle settings ipv6=off");
   }
 }

@@ -14,6 +14,7 @@ enum Setting {
   REBALANCE("rebalance", "Rebalance", "on", "move tasks to nodes that join or come back"),
   CLEANUP("cleanup", "Cleanup", "on", "remove pulled images that no service needs"),
   CLEANUP_AFTER("cleanup-after", "CleanupAfter", "48h", "how long such an image must be unused"),
+  IPV6("ipv6", "IPv6", "on", "published ports answer on IPv6, too"),
   GRACE(
       "grace", "Grace", "90s", "how long a silent node keeps its tasks while its machine is alive");
 
@@ -27,6 +28,7 @@ enum Setting {
       Optional<Boolean> rebalance,
       Optional<Boolean> cleanup,
       Optional<Duration> cleanupAfter,
+      Optional<Boolean> ipv6,
       Optional<Duration> grace) {}
 
   final String word;
@@ -56,13 +58,14 @@ enum Setting {
       case REBALANCE -> values.rebalance();
       case CLEANUP -> values.cleanup();
       case CLEANUP_AFTER -> values.cleanupAfter();
+      case IPV6 -> values.ipv6();
       case GRACE -> values.grace();
     };
   }
 
   /** A Boolean or a Duration. The leader checks the range. */
   Object parse(String text) throws Failure {
-    boolean isSwitch = this == REBALANCE || this == CLEANUP;
+    boolean isSwitch = this == REBALANCE || this == CLEANUP || this == IPV6;
     String lower = text.toLowerCase(Locale.ROOT);
     Optional<?> value = isSwitch ? onOrOff(lower) : duration(lower);
     return value.orElseThrow(

@@ -175,6 +175,19 @@ class DoctorTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"ACCEPT, WARN firewall IPv6 clients", "DROP, ok firewall"})
+  void rules_in_docker_user_that_ipv6_clients_bypass_are_found(String policy, String said)
+      throws IOException {
+    programs("echo '-A FORWARD -j DOCKER-USER'; echo '-A DOCKER-USER -j DROP'", "iptables");
+    programs("echo '-P INPUT " + policy + "'", "ip6tables");
+    Files.writeString(
+        Files.createDirectories(root.resolve("proc/77")).resolve("cmdline"),
+        "--pid-file=/run/waggle-networks/1/ipv6-TCP-80.pid");
+
+    assertThat(text(UserChain.check(machine).stream().toList())).contains(said);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "6, 25, false, WARN, +jre",
     "6, 17, true, WARN, openjdk-21",

@@ -18,12 +18,14 @@ import java.util.Optional;
  * @param rebalance whether tasks of all services that are safe may move
  * @param cleanup whether nodes remove unused images that they have pulled
  * @param cleanupAfter how long such an image must have been unused; at least a minute
+ * @param ipv6 whether published ports answer on IPv6
  */
 public record SettingsChange(
     Optional<Duration> grace,
     Optional<Boolean> rebalance,
     Optional<Boolean> cleanup,
-    Optional<Duration> cleanupAfter) {
+    Optional<Duration> cleanupAfter,
+    Optional<Boolean> ipv6) {
   private static final Duration SHORTEST = Duration.ofSeconds(5);
   private static final Duration LONGEST = Duration.ofHours(24);
   private static final Duration SOONEST_CLEANUP = Duration.ofMinutes(1);
@@ -45,15 +47,18 @@ public record SettingsChange(
                       grace.orElse(before.grace()),
                       rebalance.orElse(before.rebalance()),
                       cleanup.orElse(before.cleanup()),
-                      cleanupAfter.orElse(before.cleanupAfter()));
+                      cleanupAfter.orElse(before.cleanupAfter()),
+                      ipv6.orElse(before.ipv6()));
               Optional<Rejection> refusal =
-                  after.needPolicies()
+                  after.needPolicies() || (after.ipv6() && !before.ipv6())
                       ? Features.require(draft, context, Feature.POLICIES)
                       : Optional.empty();
               if (refusal.isPresent()) {
                 return Verdict.refused(refusal.get());
               }
-              if (!after.equals(before)) {
+              // A manager that once ran an older version may have lost IPv6 while the others have
+              // it.
+              if (!after.equals(before) || ipv6.isPresent()) {
                 Cluster raised = draft.state().cluster().orElseThrow();
                 draft.put(
                     raised
@@ -65,10 +70,14 @@ public record SettingsChange(
   }
 
   private Optional<Rejection> faults() {
-    if (grace.isEmpty() && rebalance.isEmpty() && cleanup.isEmpty() && cleanupAfter.isEmpty()) {
+    if (grace.isEmpty()
+        && rebalance.isEmpty()
+        && cleanup.isEmpty()
+        && cleanupAfter.isEmpty()
+        && ipv6.isEmpty()) {
       return Optional.of(
           Rejection.badParameter(
-              "nothing to change: set Grace, Rebalance, Cleanup or CleanupAfter"));
+              "nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter or IPv6"));
     }
     if (grace.filter(g -> g.compareTo(SHORTEST) < 0 || g.compareTo(LONGEST) > 0).isPresent()) {
       return Optional.of(

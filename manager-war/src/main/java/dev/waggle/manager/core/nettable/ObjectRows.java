@@ -147,7 +147,8 @@ final class ObjectRows {
         spec.isAttachable(),
         slices,
         spec.isAttachable() ? LeaseRows.leasing(state, overlay.id()) : Optional.empty(),
-        Optional.of(description(overlay.network())));
+        Optional.of(description(overlay.network())),
+        spec.isIngress() && state.cluster().orElseThrow().bookkeeping().settings().ipv6());
   }
 
   private static NetworkRow.Description description(Network network) {

@@ -17,6 +17,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -124,6 +125,8 @@ final class SwarmTable {
       dueServices.add(service.id());
     } else if (object instanceof Network network) {
       dueNetworks.add(network.id());
+    } else if (object instanceof Cluster) {
+      networks.all().stream().filter(NetworkRow::ingress).forEach(row -> dueNetworks.add(row.id()));
     } else if (object instanceof Node node) {
       dueNodes.add(node.id());
       node.bookkeeping().network().ifPresent(part -> dueTasks.addAll(part.reported().stopping()));

@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
+import dev.waggle.manager.core.cluster.SettingsChange;
 import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
@@ -116,5 +118,15 @@ class IngressTest {
                 node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.empty()))));
     assertThatThrownBy(() -> enlarge(Optional.empty()))
         .hasMessageEndingWith("upgrade or remove n2");
+  }
+
+  @Test
+  void its_row_tells_the_nodes_whether_ports_answer_on_ipv6() {
+    fill();
+    assertThat(swarm.agent("n2").table.networks()).map(NetworkRow::ipv6Ports).containsOnly(true);
+
+    swarm.done(EngineJson.api().fromJson("{\"IPv6\":false}", SettingsChange.class).command());
+
+    assertThat(swarm.agent("n2").table.networks()).map(NetworkRow::ipv6Ports).containsOnly(false);
   }
 }

@@ -32,11 +32,12 @@ class SettingsChangeTest {
     Cluster.Settings answer = runner.done(of("{\"Grace\":90000000000}").command());
 
     assertThat(answer)
-        .isEqualTo(new Cluster.Settings(Duration.ofSeconds(90), false, false, Duration.ofDays(7)));
+        .isEqualTo(
+            new Cluster.Settings(Duration.ofSeconds(90), false, false, Duration.ofDays(7), true));
     assertThat(settings()).isEqualTo(answer);
     assertThat(EngineJson.api().toJson(answer))
         .isEqualTo(
-            "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000}");
+            "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000,\"IPv6\":true}");
     assertThat(Features.isEnabled(runner.state(), Feature.POLICIES)).isFalse();
   }
 
@@ -49,9 +50,17 @@ class SettingsChangeTest {
   }
 
   @Test
-  void what_an_older_version_has_stored_reads_as_the_defaults() {
+  void what_an_older_version_has_stored_reads_as_the_defaults_without_ipv6() {
     assertThat(EngineJson.log().fromJson("{\"Grace\":30000000000}", Cluster.Settings.class))
-        .isEqualTo(Cluster.Settings.DEFAULT);
+        .isEqualTo(
+            new Cluster.Settings(Duration.ofSeconds(30), false, false, Duration.ofDays(7), false));
+  }
+
+  @Test
+  void ipv6_is_closed_at_any_time_and_opened_only_with_all_managers() {
+    assertThat(runner.done(of("{\"IPv6\":false}").command()).ipv6()).isFalse();
+    assertThatThrownBy(() -> runner.done(of("{\"IPv6\":true}").command()))
+        .hasMessageContaining("needs a version that supports it on every manager");
   }
 
   @Test
@@ -68,7 +77,7 @@ class SettingsChangeTest {
       delimiter = '|',
       textBlock =
           """
-          {}                       | nothing to change: set Grace, Rebalance, Cleanup or CleanupAfter
+          {}                       | nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter or IPv6
           {"Grace":4999999999}     | invalid Grace: must be between 5 seconds and 24 hours
           {"Grace":86400000000001} | invalid Grace: must be between 5 seconds and 24 hours
           {"CleanupAfter":0}       | invalid CleanupAfter: must be at least 1 minute

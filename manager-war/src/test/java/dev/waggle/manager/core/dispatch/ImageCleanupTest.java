@@ -50,7 +50,8 @@ class ImageCleanupTest {
                     Optional.empty(),
                     Optional.empty(),
                     Optional.of(on),
-                    Optional.of(Duration.ofHours(1)))
+                    Optional.of(Duration.ofHours(1)),
+                    Optional.empty())
                 .command())
         .orThrow();
   }

@@ -167,6 +167,7 @@ class NodeLivenessTest {
                 Optional.of(Duration.ofSeconds(90)),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .command());
     world.passWithProbes(89_500, true, "m1");

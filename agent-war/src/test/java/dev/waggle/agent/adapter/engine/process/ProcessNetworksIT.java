@@ -248,6 +248,7 @@ class ProcessNetworksIT {
         false,
         Map.of(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        false);
   }
 }

@@ -162,7 +162,8 @@ class NetworkRequestTest {
                     true,
                     Map.of(),
                     Optional.empty(),
-                    Optional.of(description))),
+                    Optional.of(description),
+                    false)),
             List.of(
                 new ServiceRow(
                     web,

@@ -1,0 +1,74 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
+import dev.waggle.agent.core.mesh.Wiring;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.os.Programs;
+import dev.waggle.model.spec.network.PortProtocol;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The engine's {@code docker-proxy}, which takes IPv6 clients of a port to its IPv4 side. */
+record DockerProxy(Path program, int uid) {
+  private static final String NAME = "docker-proxy";
+
+  /** Each sender holds one of the host's UDP ports for 90 s, and the host's DNS needs some, too. */
+  private static final int UDP_SOCKETS = 4_096;
+
+  /**
+   * Runs it in a session of its own, so that it outlives the node. It reports on descriptor 3, and
+   * ignores the last word, by which it is found again.
+   */
+  private static final String DETACH =
+      """
+      setsid -f sh -c 'echo $$ >"$0" && exec "$@" -- "--pid-file=$0"' "$@" \\
+        3>&1 >/dev/null 2>&1 </dev/null | timeout 10 cat
+      """;
+
+  /** It runs as the resolvers' user, whom no task can signal. */
+  static Optional<DockerProxy> ofHost() {
+    return Programs.find(NAME)
+        .or(
+            () ->
+                Stream.of("/usr/local/libexec/docker", "/usr/libexec/docker", "/usr/libexec")
+                    .map(directory -> Path.of(directory, NAME))
+                    .filter(Files::isExecutable)
+                    .findFirst())
+        .map(program -> new DockerProxy(program, Dnsmasq.ofHost().uid()));
+  }
+
+  /**
+   * Returns when it listens. It does not dial loopback: without the rules it would open whatever
+   * program listens there.
+   */
+  ProcessHandle start(HostPort port, Path pidFile) {
+    String rights =
+        "--reuid %s --regid 65534 --clear-groups --no-new-privs --inh-caps +net_bind_service --ambient-caps +net_bind_service"
+            .formatted(uid);
+    String way =
+        "-proto %1$s -host-ip :: -host-port %2$s -container-ip %3$s -container-port %2$s"
+            .formatted(port.protocol().apiName(), port.number(), Wiring.HOST);
+    List<String> command = new ArrayList<>(List.of("sh", "-c", DETACH, "sh", pidFile.toString()));
+    if (port.protocol() == PortProtocol.UDP) {
+      command.addAll(List.of(Programs.path("prlimit"), "--nofile=" + UDP_SOCKETS));
+    }
+    command.add(Programs.path("setpriv"));
+    command.addAll(List.of(rights.split(" ")));
+    command.add(program.toString());
+    command.addAll(List.of(way.split(" ")));
+    List<String> said = Programs.run(command, "").out().lines().toList();
+    Optional<ProcessHandle> process = HostFiles.process(pidFile);
+    if (process.isPresent() && said.equals(List.of("0"))) {
+      return process.get();
+    }
+    process.ifPresent(ProcessHandle::destroyForcibly);
+    throw new NetworkFailure(
+        said.size() > 1
+            ? said.get(1)
+            : program + " does not start: check that every user may run it");
+  }
+}

@@ -1,0 +1,144 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.model.spec.network.PortProtocol;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One {@link DockerProxy} for each published port that answers on IPv6: the kernel cannot translate
+ * between the families. A port without one refuses IPv6, and serves IPv4 all the same. Confined to
+ * one thread.
+ */
+final class Ipv6Proxies {
+  private static final int MOST = 1_000;
+  private static final Pattern PID_FILE = Pattern.compile("ipv6-(TCP|UDP|SCTP)-([0-9]{1,5})\\.pid");
+  private static final String OR_OFF = ", or run \"waggle settings ipv6=off\" on a manager";
+
+  /** Load balancers wait meanwhile. What is left is done at the next reconciliation. */
+  private static final Duration LONGEST_PASS = Duration.ofSeconds(1);
+
+  private static final Duration POLL = Duration.ofMillis(10);
+
+  private final Path directory;
+  private final Map<HostPort, ProcessHandle> running = new HashMap<>();
+
+  /** Tried again after the next inspection. */
+  private final Map<HostPort, String> failed = new LinkedHashMap<>();
+
+  /**
+   * @param directory of this kernel's mesh
+   */
+  Ipv6Proxies(Path directory) {
+    this.directory = directory;
+  }
+
+  Set<HostPort> ports() {
+    return Set.copyOf(running.keySet());
+  }
+
+  List<String> troubles() {
+    String more = failed.size() > 1 ? " and " + (failed.size() - 1) + " more" : "";
+    return failed.entrySet().stream()
+        .limit(1)
+        .map(first -> "no IPv6 on port " + first.getKey() + more + ": " + first.getValue())
+        .toList();
+  }
+
+  /**
+   * Ends those of all other ports.
+   *
+   * @param inspects whether to look which ones run, as after a restart of the node
+   */
+  void retain(List<HostPort> ports, boolean inspects) {
+    if (inspects) {
+      failed.clear();
+      find();
+    }
+    Set<HostPort> wanted = Set.copyOf(ports);
+    failed.keySet().retainAll(wanted);
+    Map<HostPort, ProcessHandle> ending = new HashMap<>(running);
+    ending.keySet().removeAll(wanted);
+    running.keySet().retainAll(wanted);
+    ending.values().forEach(ProcessHandle::destroyForcibly);
+    ending.keySet().forEach(port -> HostFiles.delete(pidFile(port)));
+    long began = System.nanoTime();
+    while (ending.values().stream().anyMatch(ProcessHandle::isAlive) && hasTime(began)) {
+      LockSupport.parkNanos(POLL.toNanos()); // the node binds their ports next
+    }
+  }
+
+  /**
+   * Starts those that are missing, if the host has IPv6.
+   *
+   * @param release told of a port before its proxy binds it
+   * @return whether it was told of any
+   */
+  boolean start(List<HostPort> wanted, Consumer<HostPort> release) {
+    List<HostPort> missing =
+        wanted.stream()
+            .filter(port -> !running.containsKey(port) && !failed.containsKey(port))
+            .toList();
+    if (missing.isEmpty() || !HostSurvey.hasIpv6()) {
+      return false;
+    }
+    Optional<DockerProxy> proxy = DockerProxy.ofHost();
+    long began = System.nanoTime();
+    boolean released = false;
+    for (HostPort port : missing) {
+      if (proxy.isEmpty()) {
+        failed.put(port, "put the engine's docker-proxy on the node's PATH" + OR_OFF);
+      } else if (running.size() >= MOST) {
+        failed.put(port, "at most " + MOST + " ports get it: publish fewer" + OR_OFF);
+      } else if (hasTime(began)) {
+        release.accept(port);
+        released = true;
+        try {
+          running.put(port, proxy.get().start(port, pidFile(port)));
+        } catch (NetworkFailure e) {
+          failed.put(port, e.text());
+        }
+      }
+    }
+    return released;
+  }
+
+  private static boolean hasTime(long beganNanos) {
+    return System.nanoTime() - beganNanos < LONGEST_PASS.toNanos();
+  }
+
+  private void find() {
+    running.clear();
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.toList()) {
+        Matcher name = PID_FILE.matcher(file.getFileName().toString());
+        if (name.matches()) {
+          HostPort port =
+              new HostPort(PortProtocol.valueOf(name.group(1)), Integer.parseInt(name.group(2)));
+          HostFiles.process(file)
+              .ifPresentOrElse(process -> running.put(port, process), () -> HostFiles.delete(file));
+        }
+      }
+    } catch (IOException e) {
+      throw new NetworkFailure("cannot list " + directory + ": " + e, e);
+    }
+  }
+
+  private Path pidFile(HostPort port) {
+    return directory.resolve("ipv6-" + port.protocol().name() + "-" + port.number() + ".pid");
+  }
+}
