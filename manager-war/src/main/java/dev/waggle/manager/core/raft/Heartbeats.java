@@ -38,7 +38,6 @@ final class Heartbeats {
   private final TreeMap<String, Long> answeredRound = new TreeMap<>();
 
   private final Map<String, Long> answeredAt = new HashMap<>();
-  private final ReadQuorum readQuorum = new ReadQuorum();
   private long round;
   private long sentCommit;
   private boolean allKnowCommit;
@@ -75,7 +74,7 @@ final class Heartbeats {
   }
 
   void tick(long now) {
-    if (now - sentAt >= (isIdle() ? idleInterval : interval) || readQuorum.isOverdue(now)) {
+    if (now - sentAt >= (isIdle() ? idleInterval : interval)) {
       sendToAll(now);
     }
     if (now - calledAt >= CALLS_EVERY * interval) {
@@ -86,7 +85,7 @@ final class Heartbeats {
 
   /** For how long no tick is needed. */
   long rest(long now) {
-    return isIdle() && !readQuorum.waits() ? sentAt + idleInterval - now : 0;
+    return isIdle() ? sentAt + idleInterval - now : 0;
   }
 
   /** Each member has all entries, knows that they are committed, and has answered. */
@@ -109,7 +108,7 @@ final class Heartbeats {
     // A heartbeat commits no more than its receiver is known to hold.
     allKnowCommit =
         answeredRound.keySet().stream().allMatch(id -> held.applyAsLong(id) >= sentCommit);
-    readQuorum.askedAll();
+
     answeredRound.keySet().forEach(this::send);
   }
 
@@ -184,25 +183,11 @@ final class Heartbeats {
         .toList();
   }
 
-  /**
-   * Asks a quorum whether this member still leads (R13). All are asked if there is a commit to tell
-   * them.
-   */
+  /** Asks all members at once whether this member still leads (R13). */
   long startRound(long now) {
     round++;
-    List<String> few =
-        readQuorum.begin(now, round).stream().filter(v -> isMe(v) || isReachable(v)).toList();
-    if (sentCommit == replica.log().commitIndex()
-        && replica.rules().isQuorum(replica.voters(), few)) {
-      few.stream().filter(v -> !isMe(v)).forEach(this::send);
-    } else {
-      sendToAll(now);
-    }
+    sendToAll(now);
     return round;
-  }
-
-  void endRound(long now) {
-    readQuorum.confirmed(now, confirming(round));
   }
 
   /** The voters that answered that round or a later one, the leader included. */

@@ -234,7 +234,6 @@ final class Mandate {
 
   private void endRoundIfConfirmed(Heartbeats mine) {
     if (reads.onItsWay() && rules.confirmsRead(replica.voters(), mine.confirming(reads.round()))) {
-      mine.endRound(now);
       reads.confirmed();
     }
   }

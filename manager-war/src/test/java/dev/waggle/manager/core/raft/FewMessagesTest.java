@@ -37,43 +37,6 @@ class FewMessagesTest {
     group.run(Duration.ofMillis(millis));
   }
 
-  private void read(int times) {
-    for (int i = 0; i < times; i++) {
-      group.read(leader());
-      pass(3);
-    }
-  }
-
-  @Test
-  void a_read_asks_one_of_two_followers() {
-    read(100);
-
-    assertThat(group.counts).containsEntry("read", 100);
-    assertThat(asked).hasSizeBetween(100, 110);
-  }
-
-  @Test
-  void if_that_one_is_silent_the_other_is_asked_and_then_preferred() {
-    read(2);
-    group.cut(leader().id, asked.get(asked.size() - 1));
-    read(1);
-    assertThat(group.counts).containsEntry("read", 2);
-    pass(50);
-    assertThat(group.counts).containsEntry("read", 3);
-
-    read(10);
-    assertThat(group.counts).containsEntry("read", 13);
-  }
-
-  @Test
-  void steady_reads_keep_no_heartbeat_from_the_other_follower() {
-    for (int i = 0; i < 30; i++) {
-      read(1);
-      pass(100);
-      assertThat(group.all()).allMatch(member -> member.node.leader().isPresent());
-    }
-  }
-
   @Test
   void an_idle_group_beats_and_ticks_seldom() {
     group.all().forEach(member -> member.ticks = 0);
