@@ -247,9 +247,10 @@ class Round:
         spec["TaskTemplate"]["RestartPolicy"] = {"Delay": 10**6}
         if self.policies and replicas:
             spec["Labels"] = {"dev.waggle.rebalance": "auto"}
-            if replicas < 1000:  # the most that autoscaling takes
+            if replicas <= 500:  # autoscaling takes 1,000 at most
                 spec["TaskTemplate"]["Resources"] = {"Limits": {"NanoCPUs": 8 * 10**9}}
-                spec["Labels"] |= {"dev.waggle.autoscale": "%d-1000" % replicas, "dev.waggle.autoscale.cpu": "70%"}
+                spec["Labels"] |= {"dev.waggle.autoscale": "%d-%d" % (replicas, 2 * replicas),
+                                   "dev.waggle.autoscale.cpu": "70%"}
         spec["EndpointSpec"] = {"Ports": [{"Protocol": "tcp", "TargetPort": 80, "PublishedPort": port}]}
         try:
             return self.swarm.api(self.leader).post("/services/create", spec)["ID"]
