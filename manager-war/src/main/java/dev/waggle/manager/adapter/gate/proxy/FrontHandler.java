@@ -177,7 +177,8 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object msg) {
-    if (closing) {
+    // A handshake in a crowd may complete after its client has left.
+    if (closing || (!isLocal() && !context.channel().isOpen())) {
       ReferenceCountUtil.release(msg);
     } else {
       take((HttpObject) msg);
