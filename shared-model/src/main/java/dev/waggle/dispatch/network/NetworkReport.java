@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param guests containers on attachable networks that are no tasks
  * @param troubles what does not work now, each with what to do about it
  * @param applied index of the fence of the newest table that is in effect on its host; 0 for none
- * @param otherAddresses further IPv4 addresses of its host; the first 16 count
+ * @param otherAddresses further addresses of its host; the first 16 count
  * @param stopping ids of tasks that it stops of its own accord: they leave the balancers, too
  * @param leases empty while it does not know its containers: its leases then stay as they are
  * @param shared those of {@code used} that an overlay network may overlap all the same

@@ -63,4 +63,15 @@ public final class Ipv6 {
   public static String canonical(String host) {
     return host.indexOf(':') < 0 ? host : parse(host).map(Ipv6::text).orElse(host);
   }
+
+  /** Which family a valid address or subnet has. */
+  public static boolean is(String text) {
+    return text.indexOf(':') >= 0;
+  }
+
+  /** Whether it is neither loopback, link-local nor multicast, and stands for no IPv4 address. */
+  public static boolean isRoutable(BigInteger address) {
+    int first = address.shiftRight(112).intValue();
+    return first != 0 && first < 0xff00 && (first & 0xffc0) != 0xfe80;
+  }
 }

@@ -5,11 +5,14 @@ import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.HostAddresses.Owned;
+import dev.waggle.agent.core.network.HostAddresses.OwnedIpv6;
 import dev.waggle.agent.core.network.HostAddresses.Routed;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
 import java.io.UncheckedIOException;
+import java.math.BigInteger;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
@@ -42,8 +45,9 @@ public final class HostSurvey {
 
   static HostAddresses scan(IpListings ip) {
     List<Owned> addresses = new ArrayList<>();
+    List<OwnedIpv6> ipv6 = new ArrayList<>();
     try {
-      NetworkInterface.networkInterfaces().forEach(device -> add(device, addresses));
+      NetworkInterface.networkInterfaces().forEach(device -> add(device, addresses, ipv6));
     } catch (SocketException e) {
       throw new NetworkFailure("cannot list the host's addresses: " + e.getMessage(), e);
     }
@@ -61,7 +65,8 @@ public final class HostSurvey {
                                 new Subnet(
                                     number(line[DESTINATION]), Long.bitCount(number(line[MASK]))))))
             .toList(),
-        nameservers());
+        nameservers(),
+        ipv6);
   }
 
   /** Whether a device has an IPv6 address of global scope, which includes unique local ones. */
@@ -122,7 +127,7 @@ public final class HostSurvey {
         .toList();
   }
 
-  private static void add(NetworkInterface device, List<Owned> addresses) {
+  private static void add(NetworkInterface device, List<Owned> addresses, List<OwnedIpv6> ipv6) {
     try {
       for (InterfaceAddress address : device.getInterfaceAddresses()) {
         if (address.getAddress() instanceof Inet4Address own) {
@@ -133,6 +138,11 @@ public final class HostSurvey {
                   ip,
                   new Subnet(Ipv4.number(ip), address.getNetworkPrefixLength()),
                   device.getMTU()));
+        } else if (!Devices.is(Devices.BRIDGES, device.getName())) {
+          BigInteger number = new BigInteger(1, address.getAddress().getAddress());
+          if (Ipv6.isRoutable(number)) {
+            ipv6.add(new OwnedIpv6(device.getName(), Ipv6.text(number), device.getMTU()));
+          }
         }
       }
     } catch (SocketException e) {

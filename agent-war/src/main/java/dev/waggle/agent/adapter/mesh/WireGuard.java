@@ -8,6 +8,7 @@ import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.model.net.HostAndPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -169,7 +170,8 @@ final class WireGuard {
                   peers.put(
                       key,
                       new Peer(
-                          other.address() + ":" + PeerChecks.TUNNEL_PORT,
+                          new HostAndPort(other.address(), String.valueOf(PeerChecks.TUNNEL_PORT))
+                              .toString(),
                           Machines.tunnelAddress(other) + "/32")));
     }
     return peers;

@@ -10,6 +10,7 @@ import dev.waggle.dispatch.network.NetworkReportBuilder;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -21,8 +22,8 @@ import java.util.function.Supplier;
 /** The result of the last inspection of this host's networking. Confined to one thread. */
 final class HostStatus {
   private static final Logger LOG = System.getLogger(HostStatus.class.getName());
-  private static final String NO_IPV4 =
-      "overlay networks need an IPv4 address between machines: leave the swarm, and join again with --data-path-addr";
+  private static final String NO_ADDRESS =
+      "overlay networks need a routable address between machines: leave the swarm, and join again with --data-path-addr";
 
   private final DataPlane plane;
   private final Supplier<HostAddresses> survey;
@@ -68,8 +69,10 @@ final class HostStatus {
     return lack.or(
         () ->
             self.filter(any -> plane.form() == NetworkForm.MESH)
-                .filter(own -> Ipv4.parse(own.address()).isEmpty())
-                .map(own -> NO_IPV4));
+                .filter(
+                    own ->
+                        Ipv4.parse(own.address()).isEmpty() && Ipv6.parse(own.address()).isEmpty())
+                .map(own -> NO_ADDRESS));
   }
 
   /** The networks that this host cannot have, each with the reason. */

@@ -27,16 +27,20 @@ final class DataPathRules {
   private final MeshPlan plan;
   private final RuleTable ip;
 
-  DataPathRules(MeshPlan plan, RuleTable ip) {
+  /** That of the machines' family. Inside the tunnel all is IPv4. */
+  private final RuleTable outer;
+
+  DataPathRules(MeshPlan plan, RuleTable ip, RuleTable outer) {
+    this.outer = outer;
     this.plan = plan;
     this.ip = ip;
   }
 
   void write(RuleTable bridge) {
-    Consumer<String> machines = ip.set("machines", "type ipv4_addr");
+    Consumer<String> machines = outer.set("machines", "type " + outer.addressType());
     for (NodeRow other : plan.machines().others()) {
       machines.accept(other.address());
-      other.otherAddresses().forEach(machines);
+      other.otherAddresses().stream().filter(outer::takes).forEach(machines);
     }
     ip.object("counter " + TunnelIntake.ARRIVED + " { }");
     ip.object("counter " + TunnelIntake.PASSED + " { }");
@@ -55,16 +59,18 @@ final class DataPathRules {
     String frame = datagram + VNI + vnis(networks) + " ";
     // The receiver may have networks that this machine does not know, so any VNI counts. A
     // container can forge a machine's source address.
+    String toMachine = outer.family() + " daddr @machines ";
+    String fromStranger = outer.family() + " saddr != @machines ";
     for (String inside : List.of(ANY_BRIDGE, "@engine")) {
-      ip.rules(
+      outer.rules(
           "first",
-          datagram + "iifname " + inside + " ip daddr @machines drop",
+          datagram + "iifname " + inside + " " + toMachine + "drop",
           datagram + "iifname " + inside + " fib daddr type != unicast drop");
     }
-    ip.rules("first", datagram + "fib daddr type local notrack");
-    ip.rules("guard", datagram + "ip daddr @machines ip saddr != @machines drop");
-    ip.rules("nobody", frame + "ip saddr != @machines drop");
-    sent(frame + "ip daddr @machines ", datagram + "ip daddr @machines ");
+    outer.rules("first", datagram + "fib daddr type local notrack");
+    outer.rules("guard", datagram + toMachine + fromStranger + "drop");
+    outer.rules("nobody", frame + fromStranger + "drop");
+    sent(outer, frame + toMachine, datagram + toMachine);
   }
 
   private void encrypted(int port, List<NetworkRow> networks) {
@@ -86,7 +92,7 @@ final class DataPathRules {
               + " drop");
     }
     String outgoing = datagram + "oifname " + ANY_TUNNEL + " ";
-    sent(outgoing + VNI + vnis(networks) + " ", outgoing);
+    sent(ip, outgoing + VNI + vnis(networks) + " ", outgoing);
   }
 
   /**
@@ -95,9 +101,9 @@ final class DataPathRules {
    * @param ours matches a frame of one of this machine's networks
    * @param any matches each datagram
    */
-  private void sent(String ours, String any) {
+  private static void sent(RuleTable table, String ours, String any) {
     String unmarked = "meta mark & " + Marks.FRAME + " == 0 ";
-    ip.rules(
+    table.rules(
         "firstout",
         ours + unmarked + "drop",
         any + unmarked + "meta skuid != 0 drop",

@@ -6,19 +6,25 @@ import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 
 /**
  * The machines of a swarm, seen from one of them. {@link Machine} says which nodes are on this one.
- * Other nodes share a machine if they have the same address.
+ * Other nodes share a machine if they have the same address. Those with an address of the other
+ * family cannot be reached, and are left out.
  */
 public final class Machines {
   /** Addresses inside the tunnel: a range that no network routes. */
@@ -49,9 +55,10 @@ public final class Machines {
                     new NetworkFailure(
                         "the managers have not added this node to the overlay networks yet"));
     Predicate<NodeRow> isHere = Machine.has(site);
+    byAddress.keySet().removeIf(address -> Ipv6.is(address) != hasIpv6());
     for (NodeRow node : nodes) {
-      ofNode.put(
-          node.id(), isHere.test(node) ? here : byAddress.getOrDefault(node.address(), node));
+      Optional.ofNullable(isHere.test(node) ? here : byAddress.get(node.address()))
+          .ifPresent(machine -> ofNode.put(node.id(), machine));
     }
     others = byAddress.values().stream().filter(isHere.negate()).toList();
   }
@@ -59,6 +66,11 @@ public final class Machines {
   /** The node that stands for this machine. */
   public NodeRow here() {
     return here;
+  }
+
+  /** Whether the data path has IPv6, and not IPv4. */
+  boolean hasIpv6() {
+    return Ipv6.is(here.address());
   }
 
   /** One node for each other machine. */
@@ -77,6 +89,14 @@ public final class Machines {
 
   /** Of all bridges of a machine. It stays when another node of the machine takes them over. */
   static String mac(NodeRow machine) {
+    if (Ipv6.is(machine.address())) {
+      long hash =
+          UUID.nameUUIDFromBytes(machine.address().getBytes(StandardCharsets.US_ASCII))
+              .getLeastSignificantBits();
+      return "06:"
+          + HexFormat.ofDelimiter(":")
+              .formatHex(ByteBuffer.allocate(8).putLong(hash).array(), 3, 8);
+    }
     return "02:57" + Ipv4.mac(machine.address()).substring("02:42".length());
   }
 

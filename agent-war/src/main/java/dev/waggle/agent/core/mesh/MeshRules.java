@@ -93,8 +93,13 @@ public final class MeshRules {
             plan, host, before.map(RuleTable::successor).orElseGet(() -> new RuleTable("ip")));
     HostRules ofHost = new HostRules(plan, rules.ip);
     rules.hooks();
-    rules.engineBridges(host);
-    new DataPathRules(plan, rules.ip).write(rules.bridge);
+    rules.engineBridges(rules.ip, host);
+    if (plan.machines().hasIpv6()) {
+      filterHooks(rules.ip6);
+      rules.engineBridges(rules.ip6, host);
+    }
+    new DataPathRules(plan, rules.ip, plan.machines().hasIpv6() ? rules.ip6 : rules.ip)
+        .write(rules.bridge);
     names.write(rules.ip);
     rules.virtuals();
     ofHost.gateways(rules.arp, host.source());
@@ -122,8 +127,7 @@ public final class MeshRules {
   /** Each comes just before the engine's own rules. */
   private void hooks() {
     longLived.ifPresent(rule -> ip.object(TIMEOUT));
-    ip.hook("first", "type filter hook prerouting priority -300");
-    ip.hook("firstout", "type filter hook output priority -300");
+    filterHooks(ip);
     ip.hook("remember", "type filter hook prerouting priority -150");
     ip.hook("pre", "type nat hook prerouting priority -110");
     ip.hook("steer", "type filter hook prerouting priority -90");
@@ -132,7 +136,6 @@ public final class MeshRules {
     ip.hook("out", "type nat hook output priority -110");
     ip.hook("post", "type nat hook postrouting priority 90");
     ip.hook("nobody", "type filter hook input priority -10");
-    ip.hook("guard", "type filter hook forward priority -10");
     ip.hook("lastin", "type filter hook input priority 200");
     ip.hook("last", "type filter hook input priority 100000"); // behind all firewalls
     ip6.hook("nobody", "type filter hook input priority -10");
@@ -144,8 +147,14 @@ public final class MeshRules {
     bridge.hook("wrap", "type filter hook postrouting priority 10");
   }
 
+  private static void filterHooks(RuleTable table) {
+    table.hook("first", "type filter hook prerouting priority -300");
+    table.hook("firstout", "type filter hook output priority -300");
+    table.hook("guard", "type filter hook forward priority -10");
+  }
+
   /** Where the engine's other containers are. An engine may be given the host's uplink, too. */
-  private void engineBridges(Host host) {
+  private void engineBridges(RuleTable table, Host host) {
     Set<String> uplinks =
         host.addresses()
             .devicesTowards(
@@ -155,7 +164,7 @@ public final class MeshRules {
     Stream.concat(Stream.of("docker0"), host.audit().bridges().stream())
         .filter(device -> !uplinks.contains(device))
         .map(MeshRules::quoted)
-        .forEach(ip.set("engine", "type ifname"));
+        .forEach(table.set("engine", "type ifname"));
   }
 
   private void virtuals() {

@@ -9,6 +9,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.spec.network.PortProtocol;
 import java.util.HashMap;
@@ -114,6 +115,7 @@ final class PortRules {
 
   private static List<String> homes(Backend task) {
     return Stream.concat(Stream.of(task.machine()), task.otherAddresses().stream())
+        .filter(machine -> !Ipv6.is(machine))
         .map(machine -> machine + " . " + task.ip())
         .toList();
   }
@@ -195,8 +197,9 @@ final class PortRules {
   private void sources(String onIngress, boolean ownsAddress) {
     String address = plan.machines().here().address();
     boolean hidden =
-        plan.networks().stream()
-            .anyMatch(network -> Subnet.of(network.subnet()).contains(Ipv4.number(address)));
+        Ipv6.is(address)
+            || plan.networks().stream()
+                .anyMatch(network -> Subnet.of(network.subnet()).contains(Ipv4.number(address)));
     String asMachine = " snat to " + (ownsAddress && !hidden ? address : onIngress);
     String to = "oifname " + ingressBridges() + " ";
     String translated = "ct status dnat " + to;

@@ -1,6 +1,7 @@
 package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.network.CollectionDiff;
+import dev.waggle.model.net.Ipv6;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -61,6 +62,20 @@ public final class RuleTable {
 
   public String family() {
     return family;
+  }
+
+  /** Of the families ip and ip6. */
+  String addressType() {
+    return isIpv6() ? "ipv6_addr" : "ipv4_addr";
+  }
+
+  boolean isIpv6() {
+    return family.equals("ip6");
+  }
+
+  /** Whether an address or subnet has this table's family. */
+  boolean takes(String address) {
+    return Ipv6.is(address) == isIpv6();
   }
 
   void object(String declaration) {

@@ -102,6 +102,8 @@ public record Wiring(
   static Wiring of(
       MeshPlan plan, boolean ownsAddress, Optional<String> tunnel, List<Neighbour> neighbours) {
     NodeRow here = plan.machines().here();
+    // The source also tells the kernel the family of the device.
+    Optional<String> anySource = Optional.of("::").filter(any -> plan.machines().hasIpv6());
     Map<String, String> bridges = new HashMap<>();
     Map<String, Vxlan> vxlans = new HashMap<>();
     Map<NetworkId, String> devices = new HashMap<>();
@@ -118,7 +120,7 @@ public record Wiring(
                 : new Shape(
                     network.vni(),
                     port(network),
-                    Optional.of(here.address()).filter(own -> ownsAddress),
+                    ownsAddress ? Optional.of(here.address()) : anySource,
                     Optional.empty());
         // Each entry must name the tunnel: else its frames take the default route while that is
         // down.

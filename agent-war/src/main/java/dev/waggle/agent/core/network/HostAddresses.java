@@ -3,6 +3,7 @@ package dev.waggle.agent.core.network;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,12 +18,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The IPv4 side of a host at one moment.
+ * The addresses and IPv4 routes of a host at one moment.
  *
  * @param routes of its main table, and the subnets of the mesh
  * @param nameservers of its {@code resolv.conf}
+ * @param ipv6 its routable IPv6 addresses
  */
-public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<String> nameservers) {
+public record HostAddresses(
+    List<Owned> addresses, List<Routed> routes, List<String> nameservers, List<OwnedIpv6> ipv6) {
   public static final HostAddresses NONE = new HostAddresses(List.of(), List.of(), List.of());
 
   private static final int ETHERNET = 1500;
@@ -46,12 +49,20 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
    */
   public record Owned(String device, String ip, Subnet subnet, int mtu) {}
 
+  /** The same for IPv6. */
+  public record OwnedIpv6(String device, String ip, int mtu) {}
+
+  /** Of a host without IPv6. */
+  public HostAddresses(List<Owned> addresses, List<Routed> routes, List<String> nameservers) {
+    this(addresses, routes, nameservers, List.of());
+  }
+
   /** Addresses that are reached through a device. */
   public record Routed(String device, Subnet subnet) {}
 
   /** Whether other machines can reach it here: not so on loopback, nor behind NAT. */
   public boolean owns(String ip) {
-    return outer().anyMatch(owned -> owned.ip().equals(ip));
+    return outer().anyMatch(owned -> owned.ip().equals(ip)) || ipv6(ip).isPresent();
   }
 
   /** Whether packets to it end on this host, gateways of overlays aside. */
@@ -71,14 +82,21 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
         Stream.concat(outer().filter(owned -> owned.ip().equals(ip)), ofDefault)
             .findFirst()
             .map(Owned::mtu)
+            .filter(any -> !Ipv6.is(ip))
+            .or(() -> ipv6(ip).map(OwnedIpv6::mtu))
             .orElse(ETHERNET));
   }
 
   /** The devices by which it reaches these addresses. */
   public Set<String> devicesTowards(List<String> ips) {
     return ips.stream()
-        .flatMap(ip -> Subnet.parse(ip + "/32").flatMap(this::route).stream())
-        .map(Routed::device)
+        .flatMap(
+            ip ->
+                Subnet.parse(ip + "/32")
+                    .flatMap(this::route)
+                    .map(Routed::device)
+                    .or(() -> ipv6(ip).map(OwnedIpv6::device))
+                    .stream())
         .collect(Collectors.toSet());
   }
 
@@ -96,9 +114,11 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
 
   /** The addresses that other machines may see it by, beside this one. */
   public List<String> addressesBeside(String ip) {
-    return outer()
-        .filter(owned -> !INNER.matcher(owned.device()).matches())
-        .map(Owned::ip)
+    return Stream.concat(
+            outer().filter(owned -> !INNER.matcher(owned.device()).matches()).map(Owned::ip),
+            ipv6.stream()
+                .filter(owned -> Ipv6.is(ip) && !INNER.matcher(owned.device()).matches())
+                .map(OwnedIpv6::ip))
         .filter(other -> !other.equals(ip))
         .distinct()
         .sorted()
@@ -205,5 +225,9 @@ public record HostAddresses(List<Owned> addresses, List<Routed> routes, List<Str
                 !LOOPBACK.contains(Ipv4.number(owned.ip()))
                     && !Devices.is(Devices.BRIDGES, owned.device())
                     && !Devices.is(Devices.TUNNELS, owned.device()));
+  }
+
+  private Optional<OwnedIpv6> ipv6(String ip) {
+    return ipv6.stream().filter(owned -> owned.ip().equals(ip)).findFirst();
   }
 }

@@ -78,11 +78,15 @@ final class ShopMachines implements AutoCloseable {
 
   /** Makes the networks of a machine, and plugs its tasks in. */
   void boot(int machine) {
-    assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
-    Shop.TABLE.members().stream()
+    boot(machine, Shop.TABLE);
+  }
+
+  void boot(int machine, NetworkTable table) {
+    assertThat(apply(machine, table, true)).isEmpty();
+    table.members().stream()
         .filter(member -> member.node().equals(Shop.node(machine)))
         .forEach(member -> world.plug(member, "host" + machine));
-    assertThat(apply(machine, Shop.TABLE, true)).isEmpty();
+    assertThat(apply(machine, table, true)).isEmpty();
   }
 
   /** Returns what the machine complains of. */

@@ -7,6 +7,7 @@ import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.node.NodeNetwork;
@@ -36,16 +37,18 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
   static CheckedReport of(NetworkReport whole) {
     NetworkReport said = Brief.network(whole);
     boolean local = said.form().equals(Optional.of(NetworkForm.LOCAL));
-    boolean hasAddress = Ipv4.parse(said.address()).isPresent();
+    String address = said.address().equals("::1") ? "127.0.0.1" : Ipv6.canonical(said.address());
+    boolean hasAddress = Ipv4.parse(address).isPresent() || isOfAMachine(address);
     boolean carries = local || (said.form().isPresent() && hasAddress);
     NodeNetwork.Reported kept =
         new NodeNetwork.Reported(
             carries,
             said.form().isPresent() && !carries
-                ? Optional.of("overlay networks need an IPv4 address: join with --data-path-addr")
+                ? Optional.of(
+                    "overlay networks need a routable address: join with --data-path-addr")
                 : said.lack(),
             local,
-            hasAddress ? said.address() : local ? "127.0.0.1" : "",
+            hasAddress ? address : local ? "127.0.0.1" : "",
             said.mtu() < LEAST_MTU || said.mtu() > MOST_MTU ? USUAL_MTU : said.mtu(),
             subnets(said.used()),
             said.tunnelKey().filter(PlainWords.TUNNEL_KEY),
@@ -56,6 +59,9 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
                 .toList(),
             said.otherAddresses().stream()
                 .filter(CheckedReport::isOfAMachine)
+                // Older nodes, which only a swarm on IPv4 has, cannot read the others.
+                .filter(other -> Ipv6.is(address) || !Ipv6.is(other))
+                .map(Ipv6::canonical)
                 .distinct()
                 .sorted()
                 .toList(),
@@ -99,6 +105,9 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
 
   /** Every node accepts VXLAN from it. No other machine sends from loopback or from a group. */
   private static boolean isOfAMachine(String text) {
+    if (Ipv6.is(text)) {
+      return Ipv6.parse(text).filter(Ipv6::isRoutable).isPresent();
+    }
     return Ipv4.parse(text).stream()
         .map(number -> number >> 24)
         .anyMatch(

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.nettable;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.object.node.NodeState;
@@ -49,6 +50,10 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
       return new Decision(wanted, Optional.empty(), List.of());
     }
     boolean isNew = !held(stored).map(NodeNetwork.Reported::address).equals(address);
+    Optional<String> apart = address.filter(any -> isNew).flatMap(own -> otherFamily(wanted, own));
+    if (apart.isPresent()) {
+      return new Decision(without(wanted, apart.get()), apart, List.of());
+    }
     List<Node> displaced = new ArrayList<>();
     for (Node holder : others(wanted, other -> other.address().equals(address.get())).toList()) {
       if (isLocal(wanted) && isLocal(holder) || isBeside(wanted, holder, isNew)) {
@@ -65,6 +70,19 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
       }
     }
     return decideKey(stored, wanted, displaced);
+  }
+
+  /** A VXLAN device has one family. Nodes that are Down do not keep a swarm from changing it. */
+  private Optional<String> otherFamily(Node node, String address) {
+    return others(
+            node,
+            other -> Ipv6.is(other.address()) != Ipv6.is(address) && !isLoopback(other.address()))
+        .filter(other -> other.status().state() != NodeState.DOWN && !isLoopback(address))
+        .findFirst()
+        .map(
+            other ->
+                "overlay networks need an %s address, as node %s has: join again with such a --data-path-addr"
+                    .formatted(Ipv6.is(address) ? "IPv4" : "IPv6", name(other)));
   }
 
   /** WireGuard knows a peer by its key, so a copy of it would take the peer's place. */

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Node;
@@ -38,6 +39,9 @@ final class ObjectRows {
 
   private static final int VXLAN_BYTES = 50;
   private static final int ENCRYPTED_BYTES = 110;
+
+  /** So much longer is the header of IPv6. */
+  private static final int IPV6_BYTES = 20;
 
   /** The kernel refuses less for IPv4. */
   private static final int LEAST_MTU = 68;
@@ -71,8 +75,18 @@ final class ObjectRows {
                     Impairment.of(node).broken()));
   }
 
-  /** The smallest MTU of the links between nodes. */
-  static int linkMtu(ClusterState state) {
+  /** The links between nodes, with their smallest MTU. */
+  record DataPath(int mtu, boolean ipv6) {}
+
+  static DataPath dataPath(ClusterState state) {
+    return new DataPath(
+        linkMtu(state),
+        state.nodes().stream()
+            .flatMap(node -> node.bookkeeping().network().stream())
+            .anyMatch(part -> part.number() != 0 && Ipv6.is(part.reported().address())));
+  }
+
+  private static int linkMtu(ClusterState state) {
     return state.nodes().stream()
         .filter(node -> ignoredMtu(node).isEmpty())
         .flatMap(node -> node.bookkeeping().network().stream())
@@ -96,7 +110,7 @@ final class ObjectRows {
   }
 
   /** Of a removed network, too, while a task has an address on it. */
-  static Optional<NetworkRow> network(ClusterState state, NetworkId id, int linkMtu) {
+  static Optional<NetworkRow> network(ClusterState state, NetworkId id, DataPath path) {
     return state
         .networks()
         .get(id)
@@ -108,10 +122,10 @@ final class ObjectRows {
                     .filter(network -> network.id().equals(id))
                     .findFirst())
         .flatMap(Overlay::of)
-        .map(overlay -> network(state, overlay, linkMtu));
+        .map(overlay -> network(state, overlay, path));
   }
 
-  private static NetworkRow network(ClusterState state, Overlay overlay, int linkMtu) {
+  private static NetworkRow network(ClusterState state, Overlay overlay, DataPath path) {
     NetworkSpec spec = overlay.network().spec();
     Map<String, String> slices = new TreeMap<>();
     if (spec.isAttachable()) {
@@ -129,8 +143,10 @@ final class ObjectRows {
     int link =
         Optional.ofNullable(Overlay.optionsOf(overlay.network()).get(Overlay.MTU))
             .map(Integer::valueOf)
-            .orElse(linkMtu);
-    int mtu = Math.max(LEAST_MTU, link - (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES));
+            .orElse(path.mtu());
+    int headers =
+        (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES) + (path.ipv6() ? IPV6_BYTES : 0);
+    int mtu = Math.max(LEAST_MTU, link - headers);
     boolean hasSuccessor =
         !state.networks().contains(overlay.id()) && state.holdings().ingress().isPresent();
     return new NetworkRow(

@@ -68,7 +68,7 @@ final class SwarmTable {
   private Iterator<Task> unread;
   private boolean isNew = true;
   private boolean guestsDue;
-  private int linkMtu;
+  private ObjectRows.DataPath path = new ObjectRows.DataPath(0, false);
   private long index;
 
   /**
@@ -155,7 +155,7 @@ final class SwarmTable {
     if (hasNodes || guestsDue) {
       followGuests(state);
     }
-    dueNetworks.forEach(id -> networks.set(id.value(), ObjectRows.network(state, id, linkMtu)));
+    dueNetworks.forEach(id -> networks.set(id.value(), ObjectRows.network(state, id, path)));
     dueNetworks.forEach(id -> localNetworks.set(id.value(), ObjectRows.localNetwork(state, id)));
     dueServices.forEach(id -> followService(state, id));
     dueTasks.forEach(
@@ -195,11 +195,11 @@ final class SwarmTable {
         .all()
         .forEach(
             row -> machines.computeIfAbsent(row.address(), key -> new ArrayList<>()).add(row.id()));
-    int before = linkMtu;
-    linkMtu = ObjectRows.linkMtu(state);
+    ObjectRows.DataPath before = path;
+    path = ObjectRows.dataPath(state);
     networks.all().stream()
         .filter(
-            row -> linkMtu != before || row.attachable() || !state.networks().contains(row.id()))
+            row -> !path.equals(before) || row.attachable() || !state.networks().contains(row.id()))
         .forEach(row -> dueNetworks.add(row.id()));
   }
 

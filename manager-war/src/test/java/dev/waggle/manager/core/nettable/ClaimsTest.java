@@ -226,4 +226,19 @@ class ClaimsTest {
     assertThat(Overlay.of(swarm.network("app")).map(app -> app.subnet().toString()))
         .hasValueSatisfying(subnet -> assertThat(subnet).startsWith("10.128."));
   }
+
+  @Test
+  void an_address_of_the_other_family_gets_no_row() {
+    join("n3", "n3", report("n3").withAddress("fd00::3"));
+    assertThat(at("fd00::3")).isEmpty();
+    assertThat(swarm.remark("n3")).contains("need an IPv4 address");
+  }
+
+  @Test
+  void a_swarm_on_ipv6_has_one_spelling_and_a_smaller_mtu() {
+    goes("n2", NodeStanding.LEFT);
+    swarm.reports("n1", said -> said.withAddress("fd00:0::1"));
+    assertThat(at("fd00::1")).containsExactly(nodeId("n1"));
+    assertThat(swarm.agent("n1").table.networks()).map(NetworkRow::mtu).containsOnly(1_430);
+  }
 }

@@ -329,7 +329,7 @@ class TableFeedsTest {
         "n3",
         report ->
             report
-                .withAddress("fd00::3")
+                .withAddress("fe80::3")
                 .withTunnelKey(Optional.of("no key"))
                 .withUsed(List.of("none"))
                 .withOtherAddresses(
