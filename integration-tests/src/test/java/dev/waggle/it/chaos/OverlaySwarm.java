@@ -59,8 +59,8 @@ final class OverlaySwarm implements AutoCloseable {
       // On a busy machine a join goes on after its answer.
       client(host)
           .docker(
-              "swarm join %s --token %s %s:2377"
-                  .formatted(ofNode.apply(host), token, hosts.address(1)));
+              "swarm join %s --token %s %s"
+                  .formatted(ofNode.apply(host), token, hosts.address(1, 2377)));
     }
     swarm.awaitWhole();
   }
@@ -197,7 +197,7 @@ final class OverlaySwarm implements AutoCloseable {
 
   String targets(int port, List<Integer> machines) {
     return machines.stream()
-        .map(host -> hosts.address(host) + ":" + port)
+        .map(host -> hosts.address(host, port))
         .collect(Collectors.joining(" "));
   }
 

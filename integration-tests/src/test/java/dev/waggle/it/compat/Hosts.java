@@ -2,6 +2,7 @@ package dev.waggle.it.compat;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.waggle.model.net.HostAndPort;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,8 @@ public final class Hosts {
    * Machines with an engine each.
    *
    * @param prefix of the machines' names, short: names of network devices are made of it
-   * @param network the first three bytes of their addresses
+   * @param network the first three bytes of their addresses; with {@code fd00:55:} they have only
+   *     IPv6
    * @param dir where their files are; short, because sockets are among them
    */
   public Hosts(Path script, String prefix, String network, Path dir) {
@@ -130,7 +132,12 @@ public final class Hosts {
   }
 
   public String address(int host) {
-    return network + "." + host;
+    return network + (network.endsWith(":") ? ":" : ".") + host;
+  }
+
+  /** {@code ADDR:PORT} */
+  public String address(int host, int port) {
+    return new HostAndPort(address(host), String.valueOf(port)).toString();
   }
 
   public Path directory(int host) {
