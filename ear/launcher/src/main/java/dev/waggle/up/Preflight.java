@@ -4,6 +4,7 @@ import dev.waggle.node.LocalHttp;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -147,7 +148,9 @@ final class Preflight {
 
   /** Why not is found out by trying: the system's words are in the machine's language. */
   private void bindOnce(String option, InetAddress address, int port) {
-    String where = address.getHostAddress() + ":" + port;
+    String where =
+        (address instanceof Inet6Address ? "[%s]:%s" : "%s:%s")
+            .formatted(address.getHostAddress(), port);
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress(address, port));
     } catch (IOException e) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.it.compat.Client;
 import dev.waggle.it.compat.Command;
 import dev.waggle.it.compat.Hosts;
+import dev.waggle.model.net.IpVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,8 +126,8 @@ final class OverlaySwarm implements AutoCloseable {
     String pid =
         on(
             host,
-            "WHO='host - -' %s serve %d >/dev/null 2>&1 & echo $!"
-                .formatted(hosts.traffic(), port));
+            "IP=%s WHO='host - -' %s serve %d >/dev/null 2>&1 & echo $!"
+                .formatted(IpVersion.of(hosts.address(host)).orElseThrow(), hosts.traffic(), port));
     soon(() -> ask(port, List.of(host)));
     return pid.strip();
   }

@@ -14,6 +14,7 @@ import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.LeaseClaims;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -69,7 +70,9 @@ public final class NetworkCoordinator {
       NodeIdentity.Listeners listeners = identity.listeners();
       return new Self(
           identity.nodeId(),
-          listeners.dataPath().orElseGet(() -> listeners.advertise().replaceFirst(":[0-9]+$", "")));
+          listeners
+              .dataPath()
+              .orElseGet(() -> HostAndPort.parseWithDefault(listeners.advertise()).host()));
     }
   }
 

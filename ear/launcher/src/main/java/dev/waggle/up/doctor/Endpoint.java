@@ -1,5 +1,6 @@
 package dev.waggle.up.doctor;
 
+import dev.waggle.node.Routing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,7 +30,7 @@ record Endpoint(String host, int port) {
   }
 
   InetSocketAddress address() throws IOException {
-    return new InetSocketAddress(InetAddress.getByName(host), port);
+    return new InetSocketAddress(Routing.resolve(host), port);
   }
 
   boolean isOfThisMachine() {

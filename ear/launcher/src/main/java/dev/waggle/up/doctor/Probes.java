@@ -1,5 +1,7 @@
 package dev.waggle.up.doctor;
 
+import dev.waggle.model.net.Ipv6;
+import dev.waggle.node.Routing;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramPacket;
@@ -93,9 +95,9 @@ final class Probes {
 
   /** The address that the other machine sees, unless a NAT is between. Nothing is sent. */
   static Optional<String> sourceTowards(Endpoint to) {
-    try (DatagramSocket socket = new DatagramSocket()) {
-      socket.connect(to.address());
-      return Optional.of(socket.getLocalAddress().getHostAddress());
+    try {
+      return Routing.source(to.address().getAddress())
+          .map(own -> Ipv6.canonical(own.getHostAddress()));
     } catch (IOException e) {
       return Optional.empty();
     }

@@ -150,15 +150,16 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
 
   /** A reset is answer enough, so no port needs to be opened. */
   private String reset() {
+    boolean six = source.contains(":");
     return switch (firewall) {
       case UFW -> "ufw reject proto tcp from %s to any port 32768:60999".formatted(source);
       case FIREWALLD ->
-          ("firewall-cmd --permanent --add-rich-rule='rule priority=32767 family=ipv4 source address=%s"
+          ("firewall-cmd --permanent --add-rich-rule='rule priority=32767 family=%s source address=%s"
                   + " protocol value=tcp reject type=tcp-reset' && firewall-cmd --reload")
-              .formatted(source);
+              .formatted(six ? "ipv6" : "ipv4", source);
       case IPTABLES ->
-          "iptables -I INPUT -p tcp --syn -s %s --dport 32768:60999 -j REJECT --reject-with tcp-reset"
-              .formatted(source);
+          "%s -I INPUT -p tcp --syn -s %s --dport 32768:60999 -j REJECT --reject-with tcp-reset"
+              .formatted(six ? "ip6tables" : "iptables", source);
     };
   }
 

@@ -352,4 +352,22 @@ class DoctorTest {
     assertThat(text(List.of(Finding.warn("b", "x\u001b[2J\nok y"))))
         .startsWith("WARN b x [2J ok y");
   }
+
+  @Test
+  void a_remedy_has_the_family_of_the_address() {
+    Endpoint probes = new Endpoint("2001:db8::2", 40_000);
+
+    assertThat(
+            new Verdicts("b", probes, Firewall.IPTABLES, "2001:db8::1")
+                .probe(Probes.Echo.SILENCE)
+                .remedy()
+                .get(0))
+        .startsWith("ip6tables -I INPUT");
+    assertThat(
+            new Verdicts("b", probes, Firewall.FIREWALLD, "2001:db8::1")
+                .probe(Probes.Echo.SILENCE)
+                .remedy()
+                .get(0))
+        .contains("family=ipv6 source address=2001:db8::1");
+  }
 }

@@ -26,6 +26,7 @@ import dev.waggle.node.SharedSocket;
 import io.netty.channel.MultithreadEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -231,7 +232,10 @@ public final class Gate implements AutoCloseable {
         .thenApply(
             ready -> {
               listener.letIn();
-              LOG.log(Level.INFO, "listening on {0}", listener.address());
+              LOG.log(
+                  Level.INFO,
+                  "listening on {0}",
+                  NetUtil.toSocketAddressString(listener.address()));
               return listener.address();
             })
         .exceptionallyCompose(

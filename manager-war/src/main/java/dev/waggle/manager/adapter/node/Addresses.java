@@ -3,10 +3,12 @@ package dev.waggle.manager.adapter.node;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.net.HostAndPort;
+import dev.waggle.model.net.IpVersion;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the addresses in a request mean on this machine. Refusals are {@link RejectedException} with
@@ -102,6 +104,17 @@ public final class Addresses {
       throw refused("invalid remoteAddr \"" + first + "\": expected HOST:PORT");
     }
     return remote;
+  }
+
+  /** Refuses a manager's address if this machine has only the other family. */
+  public void requireFamilyOf(String manager) {
+    Set<IpVersion> own = system.families();
+    Optional<IpVersion> needed = IpVersion.of(manager);
+    if (needed.isPresent() && !own.isEmpty() && !own.contains(needed.get())) {
+      throw refused(
+          "this machine has no %s address, so it cannot reach %s: every node needs the address family that the managers advertise"
+              .formatted(needed.get(), manager));
+    }
   }
 
   private HostAndPort listen(String requested) {

@@ -18,6 +18,10 @@ public final class Addressing {
     return new InetSocketAddress(parsed.host(), Integer.parseInt(parsed.port()));
   }
 
+  public static String text(InetSocketAddress address) {
+    return NetUtil.toSocketAddressString(address);
+  }
+
   public static String host(String text) {
     return parsed(text).host();
   }

@@ -2,12 +2,15 @@ package dev.waggle.manager.adapter.node;
 
 import dev.waggle.manager.adapter.node.SystemInterface.Kind;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.model.net.IpVersion;
 import io.netty.util.NetUtil;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Finds the address of an interface, or of the machine, if there is exactly one to find. */
 final class SystemAddress {
@@ -84,6 +87,14 @@ final class SystemAddress {
     return ofKind(up, kind -> kind != Kind.LOOPBACK && kind != Kind.CONTAINERS).stream()
         .filter(candidate -> global(candidate).contains(address))
         .findFirst();
+  }
+
+  /** The families of the addresses by which other machines may reach this one. */
+  Set<IpVersion> families() {
+    return ofKind(interfaces, kind -> kind != Kind.LOOPBACK && kind != Kind.CONTAINERS).stream()
+        .flatMap(card -> global(card).stream())
+        .map(address -> isV4(address) ? IpVersion.V4 : IpVersion.V6)
+        .collect(Collectors.toSet());
   }
 
   private static List<SystemInterface> ofKind(List<SystemInterface> all, Predicate<Kind> wanted) {

@@ -1,14 +1,12 @@
 package dev.waggle.manager.adapter.node;
 
 import dev.waggle.manager.adapter.node.SystemInterface.Kind;
+import dev.waggle.node.Routing;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -33,16 +31,17 @@ public final class SystemInterfaces {
   }
 
   /**
-   * All interfaces in the kernel's order.
+   * All interfaces in the kernel's order, without their temporary addresses.
    *
    * @throws UncheckedIOException if the kernel does not tell them
    */
   public static List<SystemInterface> read() {
+    TemporaryAddresses temporary = TemporaryAddresses.read();
     return read(
         () ->
             NetworkInterface.networkInterfaces()
                 .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
-                .map(SystemInterfaces::read)
+                .map(card -> read(card, temporary))
                 .toList());
   }
 
@@ -66,21 +65,26 @@ public final class SystemInterfaces {
    * is no way. Nothing is sent.
    */
   public static Optional<String> towards(InetSocketAddress other) {
-    try (DatagramSocket socket = new DatagramSocket()) {
-      socket.connect(other);
-      InetAddress own = socket.getLocalAddress();
-      return own == null || own.isAnyLocalAddress() || own.isLinkLocalAddress()
-          ? Optional.empty()
-          : Optional.of(NetUtil.toAddressString(own));
-    } catch (SocketException | UncheckedIOException e) {
-      return Optional.empty();
-    }
+    return Optional.ofNullable(other.getAddress())
+        .flatMap(Routing::source)
+        .filter(own -> !own.isAnyLocalAddress() && !own.isLinkLocalAddress())
+        .map(own -> TemporaryAddresses.read().stableFor(own).orElse(NetUtil.toAddressString(own)));
   }
 
-  private static SystemInterface read(NetworkInterface card) {
+  /** This machine's stable address, if the other one would see a temporary one. */
+  public static Optional<String> stableTowards(InetSocketAddress other) {
+    return Optional.ofNullable(other.getAddress())
+        .flatMap(Routing::source)
+        .flatMap(TemporaryAddresses.read()::stableFor);
+  }
+
+  private static SystemInterface read(NetworkInterface card, TemporaryAddresses temporary) {
     try {
       return new SystemInterface(
-          card.getName(), card.isUp(), kind(card), card.inetAddresses().toList());
+          card.getName(),
+          card.isUp(),
+          kind(card),
+          card.inetAddresses().filter(address -> !temporary.has(address)).toList());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the network interface " + card.getName(), e);
     }

@@ -3,6 +3,8 @@ package dev.waggle.manager.adapter.raft;
 import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.core.raft.RaftMessage;
 import dev.waggle.manager.core.raft.RaftStartException;
+import dev.waggle.model.net.HostAndPort;
+import dev.waggle.model.net.Ipv6;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -55,8 +57,12 @@ final class RaftChannel implements AutoCloseable {
       probe.bind(new InetSocketAddress(ListenAddress.listening(bind.getAddress()), bind.getPort()));
     } catch (IOException e) {
       throw new RaftStartException(
-          "cannot listen on %s:%d for managers (%s): free the port or choose another one"
-              .formatted(bind.getAddress().getHostAddress(), bind.getPort(), e.getMessage()),
+          "cannot listen on %s for managers (%s): free the port or choose another one"
+              .formatted(
+                  new HostAndPort(
+                      Ipv6.canonical(bind.getAddress().getHostAddress()),
+                      String.valueOf(bind.getPort())),
+                  e.getMessage()),
           e);
     }
   }

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.security;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls;
 import dev.waggle.node.HttpCalls.Identified;
+import dev.waggle.node.Routing;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -68,7 +69,7 @@ final class ManagerCall {
 
   private HttpRequest.Builder request(String path) throws IOException {
     try {
-      return HttpRequest.newBuilder(URI.create("https://" + manager + path));
+      return HttpRequest.newBuilder(URI.create("https://" + Routing.dialable(manager) + path));
     } catch (IllegalArgumentException e) {
       throw new IOException("not an address: " + manager, e);
     }

@@ -29,6 +29,7 @@ import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.lifecycle.Roster;
+import dev.waggle.manager.core.node.MixedAddresses;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
@@ -107,6 +108,11 @@ public final class LeaderAdmission implements Admission {
     Stream.concat(Stream.of(addr), raftAddr.stream())
         .filter(text -> role == Role.MANAGER || !text.isEmpty())
         .forEach(LeaderAdmission::requireAddress);
+    MixedAddresses.ofJoin(state, role, peer, addr, request.dataPathAddr())
+        .ifPresent(
+            why -> {
+              throw new RejectedException(why);
+            });
     raftAddr.ifPresent(raft -> requireReached(List.of(addr, raft), request));
     NewNode joining =
         new NewNode(

@@ -63,9 +63,7 @@ public final class ReachabilityCheck implements AutoCloseable {
       throw new RejectedException(
           Rejection.badParameter(
               "cannot listen on "
-                  + cluster.getHostString()
-                  + ":"
-                  + cluster.getPort()
+                  + Addressing.text(cluster)
                   + " ("
                   + e.getMessage()
                   + "): free the port, or choose another address with --listen-addr"));

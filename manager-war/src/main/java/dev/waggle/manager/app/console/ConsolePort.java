@@ -126,9 +126,7 @@ public final class ConsolePort implements AutoCloseable {
         throw new RejectedException(
             new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, String.valueOf(e.getMessage())));
       }
-      LOG.log(
-          Level.INFO,
-          "the console listens on " + bound.get().getHostString() + ":" + bound.get().getPort());
+      LOG.log(Level.INFO, "the console listens on " + Addressing.text(bound.get()));
       thread.wake();
     }
     return new Listening(bound.get(), tls.map(ConsoleTls::fingerprint));

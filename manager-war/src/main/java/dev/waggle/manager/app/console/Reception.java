@@ -20,6 +20,7 @@ import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.object.ConsoleSession;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -151,7 +152,7 @@ public final class Reception implements ConsoleLogins {
         bound.getAddress().isAnyLocalAddress()
             ? parts.self().get().address()
             : bound.getHostString();
-    return host.contains(":") ? "[" + host + "]" : host;
+    return host.contains(":") ? "[" + Ipv6.canonical(host) + "]" : host;
   }
 
   @Override

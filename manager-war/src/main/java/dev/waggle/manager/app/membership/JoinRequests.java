@@ -5,6 +5,7 @@ import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.adapter.node.Addresses;
 import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.node.SystemInterfaces;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.JoinToken;
@@ -13,8 +14,11 @@ import dev.waggle.manager.app.admission.ReachabilityCheck;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.lifecycle.JoinAnswer;
 import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.manager.core.node.MixedAddresses;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.node.Routing;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -41,11 +45,18 @@ final class JoinRequests implements AutoCloseable {
   }
 
   Optional<PendingJoin> configured() {
-    return configured.map(this::prepare);
+    return configured.map(this::pending);
   }
 
   /** The join that a request asks for, checked as far as this machine can. */
   PendingJoin prepare(SwarmJoinRequest request) {
+    PendingJoin join = pending(request);
+    // Not for the configured join: at boot the address may be yet to come.
+    addresses.requireFamilyOf(join.remote());
+    return join;
+  }
+
+  private PendingJoin pending(SwarmJoinRequest request) {
     Addresses.Resolved resolved = addresses.forJoin(request);
     String remote = Addresses.remote(request.remoteAddrs().orElse(List.of())).toString();
     String token = request.joinToken().orElse("");
@@ -78,8 +89,9 @@ final class JoinRequests implements AutoCloseable {
    */
   JoinAnswer ask(PendingJoin join, Duration timeout) throws InterruptedException {
     NodeKey key = new NodeKey(join.key(), join.certificateRequest());
+    String remote = Routing.dialable(join.remote());
     JoinOutcome<JoinGrant> outcome =
-        new JoinClient(clock, timeout).join(join.remote(), request(join, timeout), key);
+        new JoinClient(clock, timeout).join(remote, request(join, remote, timeout), key);
     if (outcome instanceof JoinOutcome.Granted<JoinGrant> granted) {
       JoinGrant grant = granted.grant();
       return new JoinAnswer.Granted(
@@ -91,17 +103,30 @@ final class JoinRequests implements AutoCloseable {
     if (outcome instanceof JoinOutcome.Unanswered<JoinGrant> unanswered) {
       return new JoinAnswer.Unanswered(unanswered.why(), unanswered.reached());
     }
-    throw new RejectedException(((JoinOutcome.Refused<JoinGrant>) outcome).rejection());
+    Rejection refusal = ((JoinOutcome.Refused<JoinGrant>) outcome).rejection();
+    // At boot a name leads to its IPv6 address until DHCP has answered.
+    if (configured.isPresent()
+        && !remote.equals(join.remote())
+        && MixedAddresses.asksForIpv4(refusal)) {
+      return new JoinAnswer.Unanswered(refusal.message(), false);
+    }
+    throw new RejectedException(refusal);
   }
 
-  private JoinRequest request(PendingJoin join, Duration timeout) {
+  private JoinRequest request(PendingJoin join, String remote, Duration timeout) {
+    Optional<String> advertised =
+        join.advertise()
+            .or(
+                () ->
+                    SystemInterfaces.stableTowards(Addressing.socketAddress(remote))
+                        .map(host -> Addressing.withHost(join.listen(), host)));
     return new JoinRequest(
         join.token(),
         join.certificateRequest(),
         join.availability(),
-        Optional.of(join.advertise().orElse(":" + Addressing.port(join.listen()))),
+        Optional.of(advertised.orElse(":" + Addressing.port(join.listen()))),
         Optional.of(
-            join.advertise()
+            advertised
                 .map(advertise -> addresses.raft(join.listen(), advertise))
                 .orElse(":" + Addressing.port(addresses.raft(join.listen(), join.listen())))),
         join.dataPath(),

@@ -8,9 +8,12 @@ import dev.waggle.manager.adapter.node.Addresses.Resolved;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.Relocation;
 import dev.waggle.manager.adapter.node.SystemInterfaces;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.net.HostAndPort;
+import dev.waggle.model.net.IpVersion;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,6 +41,11 @@ public final class NodeAddresses {
 
   /** The listeners of a manager that makes a swarm. */
   Listeners forInit(SwarmInitRequest request) {
+    request
+        .advertiseAddr()
+        .filter(asked -> !asked.isEmpty())
+        .or(() -> this.advertise)
+        .ifPresent(NodeAddresses::requireUsable);
     Resolved resolved =
         onThisMachine()
             .forInit(
@@ -58,6 +66,27 @@ public final class NodeAddresses {
             .filter(asked -> !asked.isEmpty())
             .or(() -> this.advertise)
             .orElse(""));
+  }
+
+  /** Refuses a manager's address that no retry would reach. */
+  void requireFamilyOf(String manager) {
+    requireUsable(manager);
+    if (IpVersion.of(manager).isPresent()
+        && SystemInterfaces.towards(Addressing.socketAddress(manager)).isEmpty()) {
+      onThisMachine().requireFamilyOf(manager);
+    }
+  }
+
+  /** WildFly starts with that property. */
+  private static void requireUsable(String address) {
+    if (IpVersion.of(address).equals(Optional.of(IpVersion.V6))
+        && Boolean.getBoolean("java.net.preferIPv4Stack")) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "this JVM cannot use "
+                  + address
+                  + ": start the server without -Djava.net.preferIPv4Stack=true"));
+    }
   }
 
   /** What a join asks for. */

@@ -72,12 +72,12 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
     return decideKey(stored, wanted, displaced);
   }
 
-  /** A VXLAN device has one family. Nodes that are Down do not keep a swarm from changing it. */
+  /** A VXLAN device has one family. A node that is Down may return, and keeps its row. */
   private Optional<String> otherFamily(Node node, String address) {
     return others(
             node,
             other -> Ipv6.is(other.address()) != Ipv6.is(address) && !isLoopback(other.address()))
-        .filter(other -> other.status().state() != NodeState.DOWN && !isLoopback(address))
+        .filter(other -> NodeStanding.isMember(state, other) && !isLoopback(address))
         .findFirst()
         .map(
             other ->

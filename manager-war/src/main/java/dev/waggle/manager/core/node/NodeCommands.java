@@ -64,6 +64,7 @@ public final class NodeCommands {
             : OlderNodes.refusal(draft.state(), node, spec.wantedRole());
     refusal =
         refusal
+            .or(() -> MixedAddresses.ofPromotion(draft.state(), node, spec.wantedRole()))
             .or(() -> SpecFaults.newLabel(Labels.faults(spec), () -> Labels.faults(node.spec())))
             .or(() -> PolicyAdmission.refusal(draft, context, node, spec));
     if (refusal.isPresent()) {

@@ -46,6 +46,11 @@ public final class NodeStanding {
                 && node.bookkeeping().certifiedEpoch().orElse(0) != restored.get().epoch());
   }
 
+  /** It has not left, and has followed the last restore. */
+  public static boolean isMember(ClusterState state, Node node) {
+    return !hasLeft(state, node.id()) && !missesRestore(state, node);
+  }
+
   /** It was killed, and has announced its next start. */
   public static boolean isStarting(Node node) {
     return node.status().message().filter(STARTING::equals).isPresent();

@@ -267,4 +267,17 @@ class AddressesTest {
   private static void refused(ThrowingCallable attempt, String message) {
     assertThatThrownBy(attempt).hasMessage(message);
   }
+
+  @Test
+  void a_manager_of_the_family_that_the_machine_lacks_is_refused() {
+    Addresses six = on(LO, DOCKER0, card("eth0", Kind.DEVICE, "fe80::1", "fd00::5"));
+
+    assertThatThrownBy(() -> six.requireFamilyOf("10.0.0.1:2377"))
+        .hasMessageContaining("no IPv4 address, so it cannot reach 10.0.0.1:2377");
+    assertThatThrownBy(() -> on(LO, ETH1).requireFamilyOf("[fd00::1]:2377"))
+        .hasMessageContaining("no IPv6 address");
+    six.requireFamilyOf("[fd00::1]:2377");
+    six.requireFamilyOf("manager:2377");
+    on(LO).requireFamilyOf("10.0.0.1:2377");
+  }
 }

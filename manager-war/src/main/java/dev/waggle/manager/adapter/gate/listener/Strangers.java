@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate.listener;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.waggle.model.net.Ipv6;
 import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -56,7 +57,8 @@ final class Strangers {
     return enter(channel, address, System.nanoTime());
   }
 
-  synchronized boolean enter(Channel channel, String address, long now) {
+  synchronized boolean enter(Channel channel, String source, long now) {
+    String address = countedAs(source);
     Map<String, Long> held = taken.stream().collect(groupingBy(Place::address, counting()));
     long own = held.getOrDefault(address, 0L);
     Optional<Place> inTheWay = Optional.empty();
@@ -78,6 +80,13 @@ final class Strangers {
     }
     taken.add(new Place(channel, address, now));
     return true;
+  }
+
+  /** One IPv6 client has all addresses of its /64. */
+  private String countedAs(String source) {
+    return source.contains(":") && !favoured.contains(source)
+        ? Ipv6.parse(source).map(number -> number.shiftRight(64) + "/64").orElse(source)
+        : source;
   }
 
   private Optional<Place> oldest(Predicate<Place> which) {

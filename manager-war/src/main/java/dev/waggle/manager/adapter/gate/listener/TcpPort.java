@@ -13,6 +13,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.InternetProtocolFamily;
 import io.netty.channel.unix.Errors.NativeIoException;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
@@ -90,12 +91,12 @@ final class TcpPort {
     open.add(channel);
     // Never without an address: behind the gate that would mean the API socket.
     if (!(channel.remoteAddress() instanceof InetSocketAddress from)
-        || !strangers.enter(channel, from.getAddress().getHostAddress())) {
+        || !strangers.enter(channel, NetUtil.toAddressString(from.getAddress()))) {
       channel.close();
       return;
     }
     channel.closeFuture().addListener(closed -> strangers.leave(channel));
-    serve.accept(channel, from.getAddress().getHostAddress());
+    serve.accept(channel, NetUtil.toAddressString(from.getAddress()));
   }
 
   void letIn() {
@@ -139,11 +140,6 @@ final class TcpPort {
           + option
           + " ADDR:PORT";
     }
-    return "cannot listen on "
-        + listen.getHostString()
-        + ":"
-        + listen.getPort()
-        + ": "
-        + cause.getMessage();
+    return "cannot listen on " + NetUtil.toSocketAddressString(listen) + ": " + cause.getMessage();
   }
 }

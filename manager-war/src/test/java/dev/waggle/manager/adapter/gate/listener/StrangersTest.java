@@ -100,4 +100,16 @@ class StrangersTest {
     assertThat(port.isInCrowd("agent0")).isTrue();
     assertThat(port.isInCrowd("manager")).isFalse();
   }
+
+  @Test
+  void a_client_gets_no_more_places_by_changing_its_ipv6_address() {
+    Strangers port = new Strangers(20, 2);
+    port.favour("fd00::9");
+    port.enter(first, "fd00::1", 0);
+    port.enter(second, "fd00::2", 0);
+
+    assertThat(port.enter(third, "fd00::3", 0)).isFalse();
+    assertThat(port.enter(third, "fd00:0:0:1::3", 0)).isTrue();
+    assertThat(port.enter(next, "fd00::9", 0)).isTrue();
+  }
 }

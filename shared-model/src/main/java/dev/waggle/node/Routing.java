@@ -1,0 +1,56 @@
+package dev.waggle.node;
+
+import dev.waggle.model.net.HostAndPort;
+import dev.waggle.model.net.Ipv6;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Asks the kernel for its routes. Nothing is sent. */
+public final class Routing {
+  private static final int ANY_PORT = 9;
+
+  private Routing() {}
+
+  /** This machine's address on the way there; empty if there is no route. */
+  public static Optional<InetAddress> source(InetAddress target) {
+    try (DatagramSocket socket = new DatagramSocket()) {
+      socket.connect(new InetSocketAddress(target, ANY_PORT));
+      return Optional.ofNullable(socket.getLocalAddress());
+    } catch (SocketException | UncheckedIOException | UnsupportedAddressTypeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The name's first address that has a route. Java alone takes IPv4, also on a machine without it.
+   */
+  public static InetAddress resolve(String host) throws UnknownHostException {
+    InetAddress[] all = InetAddress.getAllByName(host);
+    return Stream.of(all)
+        .filter(one -> all.length == 1 || source(one).isPresent())
+        .findFirst()
+        .orElse(all[0]);
+  }
+
+  /**
+   * {@code HOST:PORT} as it is, or with the address of {@link #resolve} if Java would take another.
+   */
+  public static String dialable(String address) {
+    HostAndPort given = HostAndPort.parseWithDefault(address);
+    try {
+      InetAddress routed = resolve(given.host());
+      return routed.equals(InetAddress.getByName(given.host()))
+          ? address
+          : new HostAndPort(Ipv6.canonical(routed.getHostAddress()), given.port()).toString();
+    } catch (UnknownHostException e) {
+      return address; // the dial says so
+    }
+  }
+}
