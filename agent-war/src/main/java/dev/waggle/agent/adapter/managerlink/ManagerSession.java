@@ -53,7 +53,7 @@ public final class ManagerSession implements AutoCloseable {
   private volatile int toldSize;
 
   private final OfferedTable table = new OfferedTable();
-  private final Quiet complaints = new Quiet(QUIET);
+  private final Complaints complaints = new Complaints(LOG, QUIET);
 
   private record Open(Session session, Thread reader) {}
 
@@ -364,43 +364,6 @@ public final class ManagerSession implements AutoCloseable {
     } catch (Exception | Error e) {
       LOG.log(Level.DEBUG, "a status report failed: {0}", e.toString());
       return false;
-    }
-  }
-
-  /** Says the same thing once a minute at most. */
-  private static final class Quiet {
-    private final Duration every;
-    private String said = "";
-    private long saidNanos;
-
-    Quiet(Duration every) {
-      this.every = every;
-    }
-
-    void say(String text, Level level) {
-      if (isNews(text)) {
-        LOG.log(level, "{0}", text);
-      }
-    }
-
-    void say(String text, Error fault) {
-      if (isNews(text + fault)) {
-        LOG.log(Level.ERROR, text, fault);
-      }
-    }
-
-    private boolean isNews(String text) {
-      long now = System.nanoTime();
-      boolean news = !text.equals(said) || now - saidNanos > every.toNanos();
-      if (news) {
-        said = text;
-        saidNanos = now;
-      }
-      return news;
-    }
-
-    void forget() {
-      said = "";
     }
   }
 }
