@@ -210,7 +210,7 @@ final class SpecFieldTable {
       Subnet decision '10.8.0.0/24'
       IPRange decision '10.9.0.128/25'
       Gateway decision '10.9.0.9'
-      AuxiliaryAddresses refusal {'a':'10.9.0.9'}
+      AuxiliaryAddresses decision {'a':'10.9.0.9'}
 
       = NodeSpec .
       Name shown 'other'

@@ -82,9 +82,8 @@ class ImportIT {
     assertThat(get("/configs")).isEmpty();
 
     Ended first = script(data, "--from", file, "--stopped", "--apply");
-    assertThat(first.said()).contains("for network double", "left out 2 objects");
-    assertThat(first.status()).isEqualTo(1);
-    post("/networks/create", "{'Name':'double','Driver':'overlay'}");
+    assertThat(first.status()).as(first.said()).isZero();
+    assertThat(get("/networks/double").at("/IPAM/Config")).hasSize(2);
     assertThat(run(node.socket(), "from=" + file, "stopped=true").status()).isZero();
     assertThat(services()).hasSize(10);
     assertThat(get("/tasks")).isEmpty();
@@ -154,7 +153,7 @@ class ImportIT {
       CompletableFuture<Ended> other =
           CompletableFuture.supplyAsync(() -> run(node.socket(), from));
       assertThat(List.of(run(node.socket(), from), other.get()))
-          .allSatisfy(ended -> assertThat(ended.said()).contains("left out 2 objects"));
+          .allSatisfy(ended -> assertThat(ended.status()).as(ended.said()).isZero());
       assertComplete(from);
     }
   }
@@ -164,7 +163,7 @@ class ImportIT {
         .contains("Applied 0 changes", "Still stopped: 4 services")
         .doesNotContain("differs  service", "differs  network", "differs  config");
     Map<String, JsonNode> services = services();
-    assertThat(services).hasSize(9).doesNotContainKey("wide");
+    assertThat(services).hasSize(10);
     JsonNode web = services.get("shop_web");
     assertThat(web.at("/Spec/Mode/Replicated/Replicas").asInt()).isEqualTo(3);
     assertThat(web.at("/Spec/EndpointSpec").findValuesAsText("PublishedPort"))

@@ -82,7 +82,7 @@ final class Keys {
       network: name name; external flag/external; labels pairs; driver text =; ipam ipam
         driver_opts pairs Options; internal,attachable flag =; enable_ipv4,enable_ipv6 flag
       ipam: driver text; config pool*; options idle
-      pool: subnet,gateway,ip_range text =; aux_addresses idle
+      pool: subnet,gateway,ip_range text =; aux_addresses pairs AuxiliaryAddresses
       volume: name name; external flag/external; labels pairs; driver text DriverConfig.Name
         driver_opts pairs DriverConfig.Options
       secret: name name; external flag/external; labels pairs; file,environment text
@@ -108,7 +108,6 @@ final class Keys {
       platform: use the constraint node.platform.arch
       pull_policy,pull_refresh_after: each deploy looks the tag up, see --resolve-image
       cpu_count,cpu_percent,cpu_period,cpu_quota,cpu_shares,cpuset: use cpus
-      aux_addresses: keep addresses free with ip_range
       selinux: label the path on the nodes
       """;
 

@@ -119,7 +119,7 @@ final class KeyTable {
       driver Driver =; config Config pool =[]
 
       pool
-      subnet Subnet =; ip_range IPRange =; gateway Gateway =
+      subnet Subnet =; ip_range IPRange =; gateway Gateway =; aux_addresses AuxiliaryAddresses ={}
       """;
 
   private static final Map<String, List<Row>> FORMS =

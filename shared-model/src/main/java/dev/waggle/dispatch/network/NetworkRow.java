@@ -5,6 +5,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -21,6 +22,8 @@ import java.util.Optional;
  * @param leasing empty unless it is attachable and all managers know leases
  * @param description empty from an older leader
  * @param ipv6Ports of an ingress network: whether published ports answer on IPv6, too
+ * @param pools empty if subnet and gateway say all; else the subnet is their {@linkplain
+ *     OverlayPools span}
  */
 @RecordBuilder
 public record NetworkRow(
@@ -38,7 +41,8 @@ public record NetworkRow(
     Map<String, String> slices,
     Optional<Leasing> leasing,
     Optional<Description> description,
-    boolean ipv6Ports)
+    boolean ipv6Ports,
+    Optional<OverlayPools> pools)
     implements NetworkRowBuilder.With {
   public NetworkRow {
     slices = Copies.of(slices);
@@ -67,6 +71,13 @@ public record NetworkRow(
   /** Whether the address is one of its subnet. */
   public boolean has(String ip) {
     return Subnet.of(subnet).contains(Ipv4.number(ip));
+  }
+
+  /** Those of IPv4. What lies between them is outside of the network. */
+  public List<String> subnets() {
+    return pools
+        .map(all -> all.ipv4().stream().map(pool -> pool.subnet().toString()).toList())
+        .orElse(List.of(subnet));
   }
 
   public boolean isRecalledFrom(NodeId node) {

@@ -2,6 +2,7 @@ package dev.waggle.model.api;
 
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.OverlayPools;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,5 +16,11 @@ public record NetworkIpam(
   public NetworkIpam {
     options = options.map(Copies::of);
     config = config.map(Copies::of);
+  }
+
+  /** Of an overlay network. */
+  public OverlayPools pools() {
+    return new OverlayPools(
+        config.orElse(List.of()).stream().map(NetworkIpamConfig::stored).toList());
   }
 }

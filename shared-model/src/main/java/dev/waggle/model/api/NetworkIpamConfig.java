@@ -2,6 +2,7 @@ package dev.waggle.model.api;
 
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.network.IpamConfig;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,5 +15,20 @@ public record NetworkIpamConfig(
     Extra extra) {
   public NetworkIpamConfig {
     auxiliaryAddresses = auxiliaryAddresses.map(Copies::of);
+  }
+
+  public static NetworkIpamConfig of(IpamConfig pool) {
+    return new NetworkIpamConfig(
+        pool.subnet(), pool.range(), pool.gateway(), pool.auxiliaryAddresses(), Extra.NONE);
+  }
+
+  /** As a spec has it, without empty values. */
+  public IpamConfig stored() {
+    return new IpamConfig(
+        subnet,
+        ipRange.filter(text -> !text.isEmpty()),
+        gateway.filter(text -> !text.isEmpty()),
+        auxiliaryAddresses.filter(all -> !all.isEmpty()),
+        Extra.NONE);
   }
 }

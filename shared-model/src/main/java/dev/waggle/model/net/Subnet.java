@@ -55,6 +55,17 @@ public record Subnet(long first, int length) implements Comparable<Subnet> {
     return first <= other.last() && other.first <= last();
   }
 
+  /** Whether it has the address, and neither as its first nor as its last. */
+  public boolean hasHost(long address) {
+    return first < address && address < last();
+  }
+
+  /** The smallest one that holds both. */
+  public Subnet span(Subnet other) {
+    int common = Integer.numberOfLeadingZeros((int) (first ^ other.first));
+    return new Subnet(first, Math.min(common, Math.min(length, other.length)));
+  }
+
   @Override
   public int compareTo(Subnet other) {
     return first == other.first

@@ -30,7 +30,19 @@ final class IpamRules {
     }
     return first(
         () -> config.range().filter(r -> !r.isEmpty()).flatMap(r -> range(subnet.get(), r)),
-        () -> config.gateway().filter(g -> !g.isEmpty()).flatMap(g -> gateway(subnet.get(), g)));
+        () -> config.gateway().filter(g -> !g.isEmpty()).flatMap(g -> gateway(subnet.get(), g)),
+        () ->
+            config.auxiliaryOrEmpty().values().stream()
+                .filter(ip -> IpPrefix.parseAddress(ip).filter(subnet.get()::contains).isEmpty())
+                .findFirst()
+                .map(
+                    ip ->
+                        invalid(
+                            PREFIX
+                                + "subnet "
+                                + subnetText
+                                + " does not contain auxiliary address "
+                                + ip)));
   }
 
   private static Optional<Violation> range(IpPrefix subnet, String text) {

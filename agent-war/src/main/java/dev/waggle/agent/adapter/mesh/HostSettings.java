@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.network.Devices;
+import dev.waggle.dispatch.network.NetworkRow;
 import java.util.List;
 
 /** The kernel's settings that the mesh needs. */
@@ -21,6 +22,14 @@ final class HostSettings {
       set(bridge, "rp_filter", "2");
       set(bridge, "arp_ignore", ignore);
       set(bridge, "arp_filter", "0");
+    }
+    for (NetworkRow network : plan.networks()) {
+      if (network.subnets().size() > 1) {
+        // Containers look for what lies between the subnets on their own link.
+        String bridge = Devices.bridge(network.id());
+        set(bridge, "proxy_arp", "1");
+        HostFiles.set("neigh/" + bridge + "/proxy_delay", "0");
+      }
     }
   }
 

@@ -33,7 +33,7 @@ record Addresses(Site site, NetworkRow row, Tenancy tenancy) {
   boolean isHostAddress(String ip) {
     Subnet subnet = Subnet.of(row.subnet());
     long number = Ipv4.parse(ip).orElse(-1);
-    return subnet.first() < number && number < subnet.last();
+    return row.pools().map(pools -> pools.hasHost(number)).orElse(subnet.hasHost(number));
   }
 
   /** Whether it lies in a slice of this machine, recalled or not. */

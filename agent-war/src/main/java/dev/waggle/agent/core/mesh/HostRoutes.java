@@ -50,7 +50,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
       String bridge = Devices.bridge(network.id());
       // A device without any address fails every reverse path filter.
       addresses.add(new At(bridge, Wiring.HOST + "/32"));
-      routes.add(new Route(OVERLAYS, false, network.subnet(), bridge));
+      network.subnets().forEach(subnet -> routes.add(new Route(OVERLAYS, false, subnet, bridge)));
       routes.add(new Route(OVERLAYS, true, network.gateway(), bridge));
       routes.add(new Route(DEAD_ENDS, false, network.subnet(), bridge));
     }

@@ -98,7 +98,10 @@ public record MeshPlan(
 
   /** Something of each of them, as nftables takes it for a match. */
   String anyIngress(Function<NetworkRow, String> part) {
-    List<String> all = ingresses().stream().map(part).toList();
+    return any(ingresses().stream().map(part).toList());
+  }
+
+  static String any(List<String> all) {
     return all.size() == 1 ? all.get(0) : "{ " + String.join(", ", all) + " }";
   }
 

@@ -255,7 +255,12 @@ public final class MeshRules {
       }
       // For a virtual address that is gone, the host would find a stranger on its own network.
       ip.rules(
-          "stray", "iifname " + device(network.id()) + " ip daddr " + network.subnet() + " drop");
+          "stray",
+          "iifname "
+              + device(network.id())
+              + " ip daddr "
+              + MeshPlan.any(network.subnets())
+              + " drop");
     }
     ip.rules("stray");
     ip.rules(

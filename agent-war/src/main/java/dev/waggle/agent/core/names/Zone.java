@@ -190,7 +190,7 @@ public final class Zone {
     return new ZoneFiles(
         answers,
         this::nameOf,
-        networks.stream().map(network -> network.network().subnet()).toList());
+        networks.stream().flatMap(network -> network.network().subnets().stream()).toList());
   }
 
   @Override

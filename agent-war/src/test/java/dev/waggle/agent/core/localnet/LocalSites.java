@@ -42,7 +42,8 @@ public final class LocalSites {
         Map.of(),
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        Optional.empty());
   }
 
   public static NodeRow node(NodeId id, String address) {

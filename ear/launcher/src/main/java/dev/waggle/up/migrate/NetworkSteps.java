@@ -21,6 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The networks. They keep their subnets, because proxies and databases have them in their settings.
@@ -48,13 +51,20 @@ final class NetworkSteps {
   /** Ingress comes first and may free a subnet. Those without one come last and take the rest. */
   List<Step> all() {
     List<Step> steps = new ArrayList<>();
-    docker.ingress().map(this::ingress).ifPresent(steps::add);
+    docker.ingress().map(old -> fitted(old, this::ingress)).ifPresent(steps::add);
     docker.networks().stream()
         .filter(network -> !network.ingress())
         .sorted(Comparator.comparing(network -> !keepsSubnet(network)))
-        .map(this::network)
+        .map(old -> fitted(old, this::network))
         .forEach(steps::add);
     return steps;
+  }
+
+  private Step fitted(NetworkInspect old, Function<NetworkInspect, Step> step) {
+    CarriedPools carried =
+        CarriedPools.of(
+            old, Stream.concat(docker.networks().stream(), here.networks().stream()).toList());
+    return step.apply(carried.network()).noting(carried.notes());
   }
 
   private Step network(NetworkInspect old) {
@@ -103,8 +113,12 @@ final class NetworkSteps {
       return Step.of(Kind.NETWORK, old.name(), Action.REFUSED, refusal.get())
           .noting(List.of("Create a network of this name yourself, and its services follow."));
     }
-    Optional<Subnet> subnet = subnet(old).filter(any -> keepsSubnet(old));
-    String summary = old.driver() + subnet.map(kept -> " " + kept).orElse("");
+    String summary =
+        old.driver()
+            + pools(old).stream()
+                .filter(any -> keepsSubnet(old))
+                .map(pool -> " " + pool.subnet().orElse(""))
+                .collect(Collectors.joining());
     return Step.of(Kind.NETWORK, old.name(), Action.CREATE, summary)
         .noting(notes(old))
         .writing(Write.post("/networks/create", request(old, keepsSubnet(old))));
@@ -132,8 +146,8 @@ final class NetworkSteps {
     if (!isOverlay(old) || !addressDriver(old).equals("default")) {
       return Optional.of("network and IPAM plugins are not supported");
     }
-    if (old.enableIpv6() || pools(old).size() > 1) {
-      return Optional.of("an overlay network has one IPv4 subnet, and no IPv6");
+    if (old.enableIpv6()) {
+      return Optional.of("an overlay network has no IPv6");
     }
     return subnet(old)
         .filter(subnet -> subnet.length() > LONGEST_PREFIX)
@@ -216,10 +230,7 @@ final class NetworkSteps {
     Optional<Driver> driver = spec.ipamOptions().flatMap(IpamOptions::driver);
     List<NetworkIpamConfig> pools =
         spec.ipamOptions().flatMap(IpamOptions::configs).orElse(List.of()).stream()
-            .map(
-                pool ->
-                    new NetworkIpamConfig(
-                        pool.subnet(), pool.range(), pool.gateway(), Optional.empty(), Extra.NONE))
+            .map(NetworkIpamConfig::of)
             .toList();
     return network
         .withOptions(spec.driverConfiguration().flatMap(Driver::options))
@@ -235,7 +246,7 @@ final class NetworkSteps {
     return LOCAL_DRIVERS.contains(network.driver());
   }
 
-  private static boolean isOverlay(NetworkInspect network) {
+  static boolean isOverlay(NetworkInspect network) {
     return network.driver().equals(OverlayLabels.DRIVER);
   }
 
@@ -258,9 +269,11 @@ final class NetworkSteps {
   }
 
   private static Optional<Subnet> subnet(NetworkInspect network) {
-    return pools(network).stream()
-        .findFirst()
-        .flatMap(NetworkIpamConfig::subnet)
-        .flatMap(Subnet::parse);
+    return isOverlay(network)
+        ? network.ipam().pools().span()
+        : pools(network).stream()
+            .findFirst()
+            .flatMap(NetworkIpamConfig::subnet)
+            .flatMap(Subnet::parse);
   }
 }

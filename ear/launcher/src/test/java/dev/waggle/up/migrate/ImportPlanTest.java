@@ -48,7 +48,7 @@ class ImportPlanTest {
             "later node host1: has not joined; in Docker: manager, active",
             "later node host2: has not joined; in Docker: worker, active",
             "create network front: overlay 10.90.0.0/22",
-            "refused network double: an overlay network has one IPv4 subnet, and no IPv6",
+            "create network double: overlay 10.92.0.0/24 10.93.0.0/24",
             "create network idle: bridge",
             "create network lan: bridge 172.28.0.0/24")
         .endsWith(
@@ -65,7 +65,7 @@ class ImportPlanTest {
             "create service shop_db: 1 replica, stopped",
             "create service shop_web: 3 replicas",
             "create service sweep: global-job, stopped",
-            "waits service wide: for network double");
+            "create service wide: 0 replicas");
   }
 
   @ParameterizedTest
@@ -368,5 +368,19 @@ class ImportPlanTest {
 
   private static String json(Object value) {
     return EngineJson.api().toJson(value);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"192.168.0.", "10.89.0."})
+  void a_subnet_that_is_too_far_from_the_first_is_left_out(String far) throws Exception {
+    docker = Recorded.docker(28, text -> text.replace("10.93.0.", far));
+    assertThat(row(step(plan(), "double"))).endsWith("overlay 10.92.0.0/24");
+    assertThat(said(step(plan(), "double"))).contains(far + "0/24 is left out");
+  }
+
+  @Test
+  void a_service_waits_for_a_network_that_is_refused() throws Exception {
+    docker = Recorded.docker(28, text -> text.replace("10.92.0.0/24", "172.30.0.0/30"));
+    assertThat(row(step(plan(), "wide"))).isEqualTo("waits service wide: for network double");
   }
 }

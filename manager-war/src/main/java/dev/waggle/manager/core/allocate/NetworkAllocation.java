@@ -10,12 +10,14 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.IpamConfig;
 import dev.waggle.model.spec.network.IpamOptions;
 import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,7 +86,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
                   + " (other networks or the nodes' host networks use them): remove a network, or"
                   + " create this one with --subnet");
     }
-    Subnet subnet = Subnet.of(asked.get(0).subnet().orElseThrow());
+    Subnet subnet = new OverlayPools(asked).span().orElseThrow();
     return subnets
         .taken(subnet)
         .map(
@@ -121,17 +123,27 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
             .withIpamOptions(
                 Optional.of(
                     new IpamOptions(
-                        Optional.of(ipam),
-                        Optional.of(List.of(config(network, subnet))),
-                        Extra.NONE)))
+                        Optional.of(ipam), Optional.of(configs(network, subnet)), Extra.NONE)))
             .withUpdatedAt(context.wallClock()));
   }
 
-  private IpamConfig config(Network network, Subnet subnet) {
-    Optional<IpamConfig> asked = asked(network).stream().findFirst();
+  private List<IpamConfig> configs(Network network, Subnet span) {
+    List<IpamConfig> configs = new ArrayList<>();
+    for (IpamConfig asked : asked(network)) {
+      configs.add(config(Optional.of(asked), Subnet.of(asked.subnet().orElseThrow())));
+    }
+    if (configs.isEmpty()) {
+      configs.add(config(Optional.empty(), span));
+    }
+    return configs;
+  }
+
+  private IpamConfig config(Optional<IpamConfig> asked, Subnet subnet) {
+    Map<String, String> auxiliary = asked.map(IpamConfig::auxiliaryOrEmpty).orElse(Map.of());
     Optional<Subnet> range = asked.flatMap(IpamConfig::range).flatMap(Subnet::parse);
     long first = Math.max(subnet.first() + 1, range.orElse(subnet).first());
-    while (first < subnet.last() - 1 && !pools.isFree(Holding.MACHINES, first)) {
+    while (first < subnet.last() - 1
+        && (!pools.isFree(Holding.MACHINES, first) || auxiliary.containsValue(Ipv4.text(first)))) {
       first++;
     }
     long gateway = Ipv4.parse(asked.flatMap(IpamConfig::gateway).orElse("")).orElse(first);
@@ -139,6 +151,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
         Optional.of(subnet.toString()),
         range.map(Subnet::toString),
         Optional.of(Ipv4.text(gateway)),
+        asked.flatMap(IpamConfig::auxiliaryAddresses),
         Extra.NONE);
   }
 }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -66,25 +67,30 @@ final class Pools {
   }
 
   /**
-   * The upper half of an attachable network comes last: nodes that join later need slices there.
+   * The upper half of an attachable network comes late: nodes that join later need slices there.
+   * Further subnets follow it.
    */
   NumberPool addresses(Overlay overlay) {
-    String space = Holding.addresses(overlay.id());
+    return pools.computeIfAbsent(
+        Holding.addresses(overlay.id()), space -> addresses(overlay, space));
+  }
+
+  private NumberPool addresses(Overlay overlay, String space) {
+    Set<Long> reserved = overlay.pools().reserved();
     Subnet range = overlay.range();
     long upper = overlay.network().spec().isAttachable() ? middle(range) : range.last() + 1;
     LongPredicate isFree =
         address ->
-            address != overlay.subnet().first()
-                && address != overlay.subnet().last()
+            !reserved.contains(address)
                 && isUnused(overlay, address)
                 && isFree(Holding.slices(overlay.id()), slice(overlay, address).first());
-    return pools.computeIfAbsent(
-        space,
-        key ->
-            new NumberPool(space, inTurn(space, range.first(), upper - 1), isFree, quarantine)
-                .before(
-                    new NumberPool(
-                        space, LongStream.rangeClosed(upper, range.last()), isFree, quarantine)));
+    LongStream rest =
+        overlay.pools().ipv4().stream()
+            .skip(1)
+            .map(pool -> LongStream.rangeClosed(pool.range().first(), pool.range().last()))
+            .reduce(LongStream.rangeClosed(upper, range.last()), LongStream::concat);
+    return new NumberPool(space, inTurn(space, range.first(), upper - 1), isFree, quarantine)
+        .before(new NumberPool(space, rest, isFree, quarantine));
   }
 
   /**
@@ -103,6 +109,8 @@ final class Pools {
       return Optional.empty();
     }
     long size = slice(overlay, range.last()).size();
+    Set<Long> reserved = overlay.pools().reserved();
+    reserved.remove(overlay.subnet().last()); // an engine leaves that out itself
     long start = range.first() + range.size() / 4 * 3;
     return pool(
             space,
@@ -113,16 +121,15 @@ final class Pools {
             first ->
                 isFree(space, first)
                     && LongStream.range(first, first + size)
-                        .allMatch(address -> isUnused(overlay, address)))
+                        .allMatch(
+                            address -> !reserved.contains(address) && isUnused(overlay, address)))
         .take()
         .map(first -> slice(overlay, first));
   }
 
   /** Whether a user may choose the address, unless a running guest has it. */
   boolean isOpen(Overlay overlay, long address) {
-    return overlay.subnet().first() < address
-        && address < overlay.subnet().last()
-        && address != overlay.gateway()
+    return overlay.pools().hasHost(address)
         && isFree(Holding.MACHINES, address)
         && isFree(Holding.addresses(overlay.id()), address)
         && isFree(Holding.slices(overlay.id()), slice(overlay, address).first());
@@ -139,8 +146,7 @@ final class Pools {
   }
 
   private boolean isUnused(Overlay overlay, long address) {
-    return address != overlay.gateway()
-        && isFree(Holding.MACHINES, address)
+    return isFree(Holding.MACHINES, address)
         && isFree(Holding.guests(overlay.id()), address)
         && isFree(Holding.addresses(overlay.id()), address);
   }

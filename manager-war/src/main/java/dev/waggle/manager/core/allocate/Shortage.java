@@ -4,6 +4,7 @@ import dev.waggle.manager.core.network.IngressExtensions;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.spec.network.PortProtocol;
+import java.util.stream.Collectors;
 
 /**
  * Why a service or task cannot have what it needs.
@@ -41,7 +42,9 @@ record Shortage(String space, String text) {
         "network "
             + overlay.network().name()
             + ": no free address in "
-            + overlay.range()
+            + overlay.pools().ipv4().stream()
+                .map(pool -> pool.range().toString())
+                .collect(Collectors.joining(", "))
             + ": "
             + advice);
   }

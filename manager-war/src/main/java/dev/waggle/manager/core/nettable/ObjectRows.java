@@ -164,7 +164,8 @@ final class ObjectRows {
         slices,
         spec.isAttachable() ? LeaseRows.leasing(state, overlay.id()) : Optional.empty(),
         Optional.of(description(overlay.network())),
-        spec.isIngress() && state.cluster().orElseThrow().bookkeeping().settings().ipv6());
+        spec.isIngress() && state.cluster().orElseThrow().bookkeeping().settings().ipv6(),
+        Optional.of(overlay.pools()).filter(pools -> !pools.isPlain()));
   }
 
   private static NetworkRow.Description description(Network network) {

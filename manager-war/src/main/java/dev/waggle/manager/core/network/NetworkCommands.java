@@ -2,13 +2,16 @@ package dev.waggle.manager.core.network;
 
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.network.NetworkSpec;
@@ -49,6 +52,9 @@ public final class NetworkCommands {
     List<Network> others = draft.state().networks().stream().toList();
     Optional<Rejection> refusal =
         subnetTaken(others, spec).or(() -> vxlanIdTaken(others, spec)).or(() -> full(others));
+    if (refusal.isEmpty() && NetworkSpecs.needsPools(spec)) {
+      refusal = Features.require(draft, context, Feature.NETWORK_POOLS);
+    }
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
@@ -85,11 +91,15 @@ public final class NetworkCommands {
 
   /** A network of the same round is not allocated yet, so what its spec asks for counts. */
   private static Optional<Rejection> subnetTaken(List<Network> others, NetworkSpec spec) {
-    Optional<Subnet> asked = NetworkSpecs.subnet(spec.ipamOptions());
+    Optional<Subnet> asked = NetworkSpecs.claimed(spec);
+    String span =
+        OverlayPools.of(spec.ipamOptions()).ipv4().size() > 1
+            ? ", and these subnets take all of %s: choose neighbours"
+                .formatted(asked.map(Subnet::toString).orElse(""))
+            : "";
     for (Network other : others) {
       Optional<Subnet> held =
-          NetworkSpecs.subnet(other.ipamOptions())
-              .or(() -> NetworkSpecs.subnet(other.spec().ipamOptions()));
+          NetworkSpecs.subnet(other.ipamOptions()).or(() -> NetworkSpecs.claimed(other.spec()));
       if (asked.isPresent() && held.isPresent() && held.get().overlaps(asked.get())) {
         return Optional.of(
             new Rejection.ByEngine(
@@ -97,7 +107,8 @@ public final class NetworkCommands {
                 "Pool overlaps with other one on this address space: network "
                     + other.name()
                     + " has "
-                    + held.get()));
+                    + held.get()
+                    + span));
       }
     }
     return Optional.empty();

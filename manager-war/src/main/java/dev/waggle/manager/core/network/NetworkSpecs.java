@@ -5,9 +5,8 @@ import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
-import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
-import dev.waggle.model.net.ReservedSubnets;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.IpamConfig;
@@ -33,8 +32,6 @@ final class NetworkSpecs {
 
   /** Each task carries a copy of its networks' labels and options. */
   private static final int MOST_TEXT = 4_096;
-
-  private static final int LONGEST_PREFIX = 29;
 
   private NetworkSpecs() {}
 
@@ -71,10 +68,7 @@ final class NetworkSpecs {
             && pools.stream().noneMatch(pool -> pool.subnet().orElse("").contains(":")),
         "overlay networks do not support IPv6 in this version of Waggle: leave out --ipv6"
             + " and IPv6 subnets");
-    require(
-        pools.size() <= 1,
-        "an overlay network can have only one subnet: specify one that is large enough");
-    pools.forEach(NetworkSpecs::checkPool);
+    PoolSpecs.check(new OverlayPools(pools));
   }
 
   private static void checkDrivers(NetworkSpec spec) {
@@ -102,16 +96,20 @@ final class NetworkSpecs {
   private static void checkOptions(NetworkSpec spec) {
     Map<String, String> options = options(spec.driverConfiguration());
     long text =
-        Stream.of(
-                spec.labelsOrEmpty(),
-                options,
-                options(spec.ipamOptions().flatMap(IpamOptions::driver)))
+        Stream.concat(
+                Stream.of(
+                    spec.labelsOrEmpty(),
+                    options,
+                    options(spec.ipamOptions().flatMap(IpamOptions::driver))),
+                pools(spec.ipamOptions()).stream().map(IpamConfig::auxiliaryOrEmpty))
             .flatMap(map -> map.entrySet().stream())
             .mapToLong(entry -> entry.getKey().length() + entry.getValue().length() + 1L)
             .sum();
     require(
         text <= MOST_TEXT,
-        "labels and options of a network must not take more than " + MOST_TEXT + " characters");
+        "labels, options and auxiliary addresses of a network must not take more than "
+            + MOST_TEXT
+            + " characters");
     checkNumber(options, Overlay.MTU, 68, 65_000);
     checkNumber(options, Overlay.VNI, 1, (1 << 24) - 1);
   }
@@ -133,51 +131,28 @@ final class NetworkSpecs {
     }
   }
 
-  private static void checkPool(IpamConfig pool) {
-    Subnet subnet = sized("subnet", pool.subnet().orElse(""));
-    ReservedSubnets.overlapping(subnet)
-        .ifPresent(
-            reserved -> {
-              throw new RejectedException(
-                  Rejection.badParameter(
-                      "subnet "
-                          + subnet
-                          + " overlaps the reserved range "
-                          + reserved
-                          + ": choose another"));
-            });
-    pool.range()
-        .ifPresent(
-            range ->
-                require(
-                    sized("range", range).length() >= subnet.length(),
-                    "subnet " + subnet + " does not contain range " + range));
-    pool.gateway()
-        .ifPresent(
-            gateway -> {
-              long address = Ipv4.parse(gateway).orElse(-1);
-              require(
-                  subnet.first() < address && address < subnet.last(),
-                  "gateway " + gateway + " is not a host address of subnet " + subnet);
-            });
-  }
-
-  private static Subnet sized(String what, String cidr) {
-    require(Subnet.parse(cidr).isPresent(), "invalid " + what + " " + cidr);
-    Subnet subnet = Subnet.of(cidr);
-    require(
-        subnet.length() <= LONGEST_PREFIX,
-        what
-            + " "
-            + cidr
-            + " is too small: an overlay network needs a /"
-            + LONGEST_PREFIX
-            + " or larger");
-    return subnet;
+  /**
+   * The addresses that no other network can have. Of a host's driver only the first subnet counts.
+   */
+  static Optional<Subnet> claimed(NetworkSpec spec) {
+    return HOST_DRIVERS.contains(name(spec.driverConfiguration(), OverlayLabels.DRIVER))
+        ? pools(spec.ipamOptions()).stream()
+            .findFirst()
+            .flatMap(IpamConfig::subnet)
+            .flatMap(Subnet::parse)
+        : subnet(spec.ipamOptions());
   }
 
   static Optional<Subnet> subnet(Optional<IpamOptions> ipam) {
-    return pools(ipam).stream().findFirst().flatMap(IpamConfig::subnet).flatMap(Subnet::parse);
+    return OverlayPools.of(ipam).span();
+  }
+
+  /** Whether an older manager would hand out its addresses wrongly. */
+  static boolean needsPools(NetworkSpec spec) {
+    OverlayPools pools = OverlayPools.of(spec.ipamOptions());
+    return HOST_DRIVERS.contains(name(spec.driverConfiguration(), OverlayLabels.DRIVER))
+        ? pools.configs().stream().anyMatch(pool -> pool.auxiliaryAddresses().isPresent())
+        : !pools.isPlain();
   }
 
   static Optional<String> vxlanId(Optional<Driver> driver) {
@@ -196,7 +171,7 @@ final class NetworkSpecs {
     return driver.flatMap(Driver::options).orElse(Map.of());
   }
 
-  private static void require(boolean holds, String message) {
+  static void require(boolean holds, String message) {
     require(holds, EngineKind.BAD_PARAMETER, message);
   }
 

@@ -36,6 +36,9 @@ final class NetworkFilter implements PlacementFilter {
     if (all.stream().map(Overlay::id).anyMatch(Impairment.of(node).broken()::contains)) {
       return Optional.of(subject + " does not work on this node, whose status says why");
     }
+    if (!node.supports(Feature.NETWORK_POOLS) && !overlay.pools().isPlain()) {
+      return Optional.of(subject + " has subnets that this node cannot serve: upgrade it");
+    }
     if (all.size() > 1 && !node.supports(Feature.INGRESS_EXTENSIONS)) {
       return Optional.of(subject + " was enlarged, which this node cannot serve: upgrade it");
     }

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.state;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
@@ -14,7 +15,8 @@ import java.util.Optional;
 /**
  * An overlay network that has its subnet, read into numbers.
  *
- * @param range the part of the subnet that is handed out
+ * @param subnet the span of its {@link #pools}
+ * @param range the part of the first subnet that is handed out
  */
 public record Overlay(Network network, Subnet subnet, Subnet range, long gateway, int vni) {
   /** The driver's option that holds the VNI. */
@@ -40,8 +42,9 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
       return Optional.empty();
     }
     Subnet range = config.flatMap(IpamConfig::range).flatMap(Subnet::parse).orElse(subnet.get());
-    return Optional.of(
-        new Overlay(network, subnet.get(), range, Ipv4.number(gateway.get()), vni.get()));
+    OverlayPools pools = OverlayPools.of(network.ipamOptions());
+    Subnet span = (pools.configs().size() == 1 ? subnet : pools.span()).orElseThrow();
+    return Optional.of(new Overlay(network, span, range, Ipv4.number(gateway.get()), vni.get()));
   }
 
   static Optional<Integer> vniOf(Network network) {
@@ -73,6 +76,10 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
     return network.spec().driverConfiguration().flatMap(Driver::options).orElse(Map.of());
   }
 
+  public OverlayPools pools() {
+    return OverlayPools.of(network.ipamOptions());
+  }
+
   public NetworkId id() {
     return network.id();
   }
@@ -84,12 +91,23 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
 
   /** The address with the length of the subnet, as tasks and services hold it. */
   public String cidr(long address) {
-    return Ipv4.text(address) + "/" + subnet.length();
+    return Ipv4.text(address) + "/" + subnetOf(address).length();
   }
 
   /** Whether an address in that form is one of the subnet that the network has now. */
   public boolean has(String cidr) {
-    return Subnet.of(cidr).equals(subnet);
+    Subnet named = Subnet.of(cidr);
+    return named.equals(subnetOf(named.first()));
+  }
+
+  private Subnet subnetOf(long address) {
+    return pools().configs().size() == 1
+        ? subnet
+        : pools().ipv4().stream()
+            .map(OverlayPools.Pool::subnet)
+            .filter(one -> one.contains(address))
+            .findFirst()
+            .orElse(subnet);
   }
 
   /** Why a host that uses the subnet cannot carry the network. */

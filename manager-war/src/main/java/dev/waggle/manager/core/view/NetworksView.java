@@ -101,7 +101,10 @@ public record NetworksView(
         Overlay.isAskedBy(network)
             ? OverlayLabels.DRIVER
             : Texts.cut(spec.driverConfiguration().flatMap(Driver::name).orElse("")),
-        use.overlay().map(overlay -> overlay.subnet().toString()).stream().toList(),
+        use.overlay().stream()
+            .flatMap(overlay -> overlay.pools().configs().stream())
+            .flatMap(pool -> pool.subnet().stream())
+            .toList(),
         use.used(),
         use.size(),
         use.text(),

@@ -18,13 +18,11 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.IpamConfig;
-import dev.waggle.model.spec.network.IpamOptions;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -108,17 +106,7 @@ class NetworkCommandsTest {
 
   @Test
   void what_no_node_can_carry_is_refused() {
-    List<IpamConfig> two =
-        Stream.of("10.8.0.0/24", "10.9.0.0/24")
-            .map(
-                cidr ->
-                    new IpamConfig(
-                        Optional.of(cidr), Optional.empty(), Optional.empty(), Extra.NONE))
-            .toList();
-    IpamOptions ipam = new IpamOptions(Optional.empty(), Optional.of(two), Extra.NONE);
 
-    assertThat(refusal(overlay("a").withIpamOptions(Optional.of(ipam))))
-        .contains("can have only one subnet");
     assertThat(refusal(overlay("a").withIpv6Enabled(Optional.of(true))))
         .contains("do not support IPv6");
     assertThat(refusal(ofDriver("weave"))).isEqualTo("plugin \"weave\" not found");

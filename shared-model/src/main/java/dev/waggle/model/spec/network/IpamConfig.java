@@ -1,8 +1,29 @@
 package dev.waggle.model.spec.network;
 
+import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Extra;
+import java.util.Map;
 import java.util.Optional;
 
 /** One pool of addresses: networks in CIDR form, the gateway as an address. */
 public record IpamConfig(
-    Optional<String> subnet, Optional<String> range, Optional<String> gateway, Extra extra) {}
+    Optional<String> subnet,
+    Optional<String> range,
+    Optional<String> gateway,
+    Optional<Map<String, String>> auxiliaryAddresses,
+    Extra extra) {
+  public IpamConfig {
+    auxiliaryAddresses = auxiliaryAddresses.map(Copies::of);
+  }
+
+  /** Without auxiliary addresses. */
+  public IpamConfig(
+      Optional<String> subnet, Optional<String> range, Optional<String> gateway, Extra extra) {
+    this(subnet, range, gateway, Optional.empty(), extra);
+  }
+
+  /** By their names, the addresses that are not handed out. */
+  public Map<String, String> auxiliaryOrEmpty() {
+    return auxiliaryAddresses.orElse(Map.of());
+  }
+}

@@ -8,6 +8,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.net.Subnet;
+import dev.waggle.node.PoolsLabel;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -137,6 +138,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     labels.put(OverlayLabels.SWARM, site.swarm().value());
     labels.put(OverlayLabels.NAME, row.name());
     labels.put(OverlayLabels.FORM, formWord());
+    row.pools().ifPresent(pools -> labels.put(PoolsLabel.NAME, PoolsLabel.text(pools)));
     if (row.attachable()) {
       labels.put(OverlayLabels.ATTACHABLE, "true");
     }

@@ -178,10 +178,15 @@ final class OnDemandNetworks {
         "Config", ipam.configs().orElse(List.of()).stream().map(OnDemandNetworks::pool).toList());
   }
 
-  private static Map<String, String> pool(IpamConfig pool) {
+  private static Map<String, Object> pool(IpamConfig pool) {
     return Map.of(
-        "Subnet", pool.subnet().orElse(""),
-        "IPRange", pool.range().orElse(""),
-        "Gateway", pool.gateway().orElse(""));
+        "Subnet",
+        pool.subnet().orElse(""),
+        "IPRange",
+        pool.range().orElse(""),
+        "Gateway",
+        pool.gateway().orElse(""),
+        "AuxiliaryAddresses",
+        pool.auxiliaryOrEmpty());
   }
 }

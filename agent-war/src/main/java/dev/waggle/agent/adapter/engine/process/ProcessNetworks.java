@@ -6,6 +6,7 @@ import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.network.IpamOptions;
 import java.util.ArrayList;
@@ -49,11 +50,12 @@ final class ProcessNetworks {
     List<NetworkAttachment> overlays = overlays(task);
     List<String> words = new ArrayList<>(List.of(gateway(overlays.get(0)), router(overlays)));
     for (int i = 0; i < overlays.size(); i++) {
-      String address = overlays.get(i).addresses().get(0);
+      String address = Ipv4.withoutLength(overlays.get(i).addresses().get(0));
+      OverlayPools pools = OverlayPools.of(overlays.get(i).network().ipamOptions());
       words.add(Devices.bridge(overlays.get(i).network().id()));
       words.add(linksOf(task.id()) + Integer.toString(i, Character.MAX_RADIX));
-      words.add(Ipv4.mac(Ipv4.withoutLength(address)));
-      words.add(address);
+      words.add(Ipv4.mac(address));
+      words.add(address + "/" + pools.span().orElseThrow().length());
     }
     words.add("--");
     return words;

@@ -249,6 +249,7 @@ class ProcessNetworksIT {
         Map.of(),
         Optional.empty(),
         Optional.empty(),
-        false);
+        false,
+        Optional.empty());
   }
 }

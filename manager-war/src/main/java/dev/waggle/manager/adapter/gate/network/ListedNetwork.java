@@ -7,8 +7,10 @@ import dev.waggle.model.api.NetworkIpam;
 import dev.waggle.model.api.NetworkIpamConfig;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.spec.network.ConfigFrom;
+import dev.waggle.node.PoolsLabel;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
@@ -99,6 +101,15 @@ record ListedNetwork(Object json) {
         .filter(text -> !text.isEmpty());
   }
 
+  /** Empty if its first pool says all. */
+  Optional<OverlayPools> pools() {
+    return PoolsLabel.read(label(PoolsLabel.NAME));
+  }
+
+  static List<NetworkIpamConfig> shown(OverlayPools pools) {
+    return pools.configs().stream().map(NetworkIpamConfig::of).toList();
+  }
+
   /** The swarm's network, as far as its stand-in tells. */
   NetworkInspect asOfSwarm() {
     NetworkIpamConfig pool =
@@ -113,7 +124,10 @@ record ListedNetwork(Object json) {
         Optional.of(is("EnableIPv4")).filter(on -> on),
         false,
         new NetworkIpam(
-            Optional.of("default"), Optional.empty(), Optional.of(List.of(pool)), Extra.NONE),
+            Optional.of("default"),
+            Optional.empty(),
+            Optional.of(pools().map(ListedNetwork::shown).orElse(List.of(pool))),
+            Extra.NONE),
         is("Internal"),
         isAttachable(),
         label(OverlayLabels.INGRESS).equals("true"),

@@ -99,7 +99,10 @@ record TableNetworks(NetworkTable table) {
         .withCreated(told.created())
         .withIpam(
             new NetworkIpam(
-                Optional.of("default"), Optional.empty(), Optional.of(List.of(pool)), Extra.NONE))
+                Optional.of("default"),
+                Optional.empty(),
+                Optional.of(row.pools().map(ListedNetwork::shown).orElse(List.of(pool))),
+                Extra.NONE))
         .withOptions(Optional.of(told.options()))
         .withLabels(Optional.of(told.labels()));
   }

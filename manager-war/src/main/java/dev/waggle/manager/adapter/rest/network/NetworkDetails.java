@@ -12,7 +12,7 @@ import dev.waggle.model.api.NetworkService;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.Ipv4;
-import dev.waggle.model.net.Subnet;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
@@ -21,7 +21,6 @@ import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.service.VirtualIp;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.task.TaskState;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,14 +57,18 @@ record NetworkDetails(ClusterState state, NetworkId network) {
   }
 
   private Map<String, Object> status(Overlay overlay) {
-    Subnet subnet = overlay.subnet();
-    Set<Long> used = new HashSet<>(List.of(subnet.first(), subnet.last(), overlay.gateway()));
+    Set<Long> used = overlay.pools().reserved();
     state.holdings().held(Holding.addresses(network)).forEach(used::add);
     state.holdings().held(Holding.guests(network)).forEach(used::add);
-    long free = overlay.range().size() - used.stream().filter(overlay.range()::contains).count();
-    Map<String, Object> counts =
-        new TreeMap<>(Map.of("IPsInUse", used.size(), "DynamicIPsAvailable", free));
-    return Map.of("IPAM", Map.of("Subnets", Map.of(subnet.toString(), counts)));
+    Map<String, Object> subnets = new TreeMap<>();
+    for (OverlayPools.Pool pool : overlay.pools().ipv4()) {
+      long free = pool.range().size() - used.stream().filter(pool.range()::contains).count();
+      long inUse = used.stream().filter(pool.subnet()::contains).count();
+      subnets.put(
+          pool.subnet().toString(),
+          new TreeMap<>(Map.of("IPsInUse", inUse, "DynamicIPsAvailable", free)));
+    }
+    return Map.of("IPAM", Map.of("Subnets", subnets));
   }
 
   private List<NetworkPeer> peers(boolean everywhere) {

@@ -12,7 +12,6 @@ import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.ConfigFrom;
-import dev.waggle.model.spec.network.IpamConfig;
 import dev.waggle.model.spec.network.IpamOptions;
 import dev.waggle.model.spec.network.NetworkSpec;
 import java.util.List;
@@ -76,17 +75,8 @@ public final class NetworkForms {
                 Extra.NONE)),
         ipam.config()
             .filter(all -> !all.isEmpty())
-            .map(all -> all.stream().map(NetworkForms::stored).toList()),
+            .map(all -> all.stream().map(NetworkIpamConfig::stored).toList()),
         Extra.NONE);
-  }
-
-  private static IpamConfig stored(NetworkIpamConfig pool) {
-    if (filled(pool.auxiliaryAddresses()).isPresent()) {
-      throw new RejectedException(
-          Rejection.badParameter(
-              "swarm networks do not support --aux-address: use --ip-range to keep addresses free"));
-    }
-    return new IpamConfig(pool.subnet(), text(pool.ipRange()), text(pool.gateway()), Extra.NONE);
   }
 
   /** As an engine shows a network of the swarm on which it has no container. */
@@ -120,13 +110,8 @@ public final class NetworkForms {
         Optional.of(driver.flatMap(Driver::name).orElse("")),
         filled(driver.flatMap(Driver::options)),
         given.map(
-            ipam -> ipam.configs().orElse(List.of()).stream().map(NetworkForms::pool).toList()),
+            ipam -> ipam.configs().orElse(List.of()).stream().map(NetworkIpamConfig::of).toList()),
         Extra.NONE);
-  }
-
-  private static NetworkIpamConfig pool(IpamConfig pool) {
-    return new NetworkIpamConfig(
-        pool.subnet(), pool.range(), pool.gateway(), Optional.empty(), Extra.NONE);
   }
 
   private static Optional<String> text(Optional<String> text) {

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.network.PredefinedNetworks;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Service;
@@ -14,7 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.LongStream;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -75,11 +76,11 @@ public record NetworkUse(
   }
 
   private static long size(Overlay overlay) {
-    return overlay.range().size()
-        - LongStream.of(overlay.subnet().first(), overlay.subnet().last(), overlay.gateway())
-            .distinct()
-            .filter(overlay.range()::contains)
-            .count();
+    Set<Long> reserved = overlay.pools().reserved();
+    return overlay.pools().ipv4().stream()
+        .map(OverlayPools.Pool::range)
+        .mapToLong(range -> range.size() - reserved.stream().filter(range::contains).count())
+        .sum();
   }
 
   public String name() {

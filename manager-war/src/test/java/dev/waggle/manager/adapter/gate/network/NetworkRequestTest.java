@@ -163,7 +163,8 @@ class NetworkRequestTest {
                     Map.of(),
                     Optional.empty(),
                     Optional.of(description),
-                    false)),
+                    false,
+                    Optional.empty())),
             List.of(
                 new ServiceRow(
                     web,

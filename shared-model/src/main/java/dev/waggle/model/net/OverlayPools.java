@@ -1,0 +1,81 @@
+package dev.waggle.model.net;
+
+import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.model.spec.network.IpamOptions;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The subnets of an overlay network. An engine's bridge takes only one for IPv4, so it gets their
+ * <em>span</em>: the smallest subnet that holds them all.
+ */
+public record OverlayPools(List<IpamConfig> configs) {
+  /** The prefix length of the widest span of several subnets: no other network can lie in it. */
+  public static final int WIDEST_SPAN = 12;
+
+  /**
+   * One IPv4 subnet.
+   *
+   * @param range the part that is handed out
+   */
+  public record Pool(Subnet subnet, Subnet range) {}
+
+  public static OverlayPools of(Optional<IpamOptions> ipam) {
+    return new OverlayPools(ipam.flatMap(IpamOptions::configs).orElse(List.of()));
+  }
+
+  /** Whether it has no more than every version knows. */
+  public boolean isPlain() {
+    return configs.size() <= 1
+        && configs.stream().allMatch(one -> one.auxiliaryOrEmpty().isEmpty());
+  }
+
+  /** In the order in which they are used. */
+  public List<Pool> ipv4() {
+    List<Pool> pools = new ArrayList<>();
+    for (IpamConfig config : configs) {
+      config
+          .subnet()
+          .flatMap(Subnet::parse)
+          .ifPresent(
+              subnet ->
+                  pools.add(
+                      new Pool(subnet, config.range().flatMap(Subnet::parse).orElse(subnet))));
+    }
+    return pools;
+  }
+
+  /** Empty without an IPv4 subnet. */
+  public Optional<Subnet> span() {
+    return ipv4().stream().map(Pool::subnet).reduce(Subnet::span);
+  }
+
+  /** Whether a container may have the address. */
+  public boolean hasHost(long address) {
+    return ipv4().stream().anyMatch(pool -> pool.subnet().hasHost(address))
+        && numbers(gateways()).noneMatch(gateway -> gateway == address);
+  }
+
+  /** What is never handed out: both ends of each subnet, gateways and auxiliary addresses. */
+  public Set<Long> reserved() {
+    Set<Long> all = new HashSet<>();
+    ipv4().forEach(pool -> all.addAll(List.of(pool.subnet().first(), pool.subnet().last())));
+    numbers(gateways()).forEach(all::add);
+    numbers(configs.stream().flatMap(one -> one.auxiliaryOrEmpty().values().stream()))
+        .forEach(all::add);
+    return all;
+  }
+
+  private Stream<String> gateways() {
+    return configs.stream().flatMap(one -> one.gateway().stream());
+  }
+
+  private LongStream numbers(Stream<String> addresses) {
+    return addresses.flatMapToLong(ip -> Ipv4.parse(ip).stream());
+  }
+}
