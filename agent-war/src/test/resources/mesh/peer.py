@@ -9,6 +9,7 @@ import time
 KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 TYPES = {"A": 1, "PTR": 12, "MX": 15, "TXT": 16, "AAAA": 28}
 CODES = {0: "NOERROR", 2: "SERVFAIL", 3: "NXDOMAIN", 5: "REFUSED"}
+FAMILIES = {"A": socket.AF_INET, "AAAA": socket.AF_INET6}
 PATIENCE = 2.5
 WATCH_PORT = 5300
 kept = {}
@@ -28,7 +29,7 @@ def greeting(client, line):
     return f"{sys.argv[1]} sees {client[0]}".encode() + line
 
 
-def serve(port):
+def serve(port, address=""):
     def talk(connection, client):
         for line in connection.makefile("rb"):
             connection.sendall(greeting(client, line))
@@ -42,9 +43,12 @@ def serve(port):
             line, client = udp.recvfrom(100)
             udp.sendto(greeting(client, line), client)
 
-    tcp = socket.create_server(("", int(port)))
-    udp = socket.socket(type=socket.SOCK_DGRAM)
-    udp.bind(("", int(port)))
+    family = socket.AF_INET6 if ":" in address else socket.AF_INET
+    tcp = socket.create_server((address, int(port)), family=family)
+    udp = socket.socket(family, socket.SOCK_DGRAM)
+    if family == socket.AF_INET6:
+        udp.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 1)
+    udp.bind((address, int(port)))
     beside(accept)
     beside(echo)
 
@@ -99,7 +103,7 @@ def dig(server, name, kind, protocol="udp", source_port=0):
     said, rest = [CODES[answer[3] & 15]], answer[len(question):]
     for _ in range(answer[7]):
         data, rest = rest[12:12 + rest[11]], rest[12 + rest[11]:]
-        said.append(socket.inet_ntoa(data) if kind == "A" else dotted(data))
+        said.append(socket.inet_ntop(FAMILIES[kind], data) if kind in FAMILIES else dotted(data))
     return " ".join(said)
 
 

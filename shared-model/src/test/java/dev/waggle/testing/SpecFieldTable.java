@@ -196,7 +196,7 @@ final class SpecFieldTable {
       Driver decision 'bridge'
       Scope refusal 'local'
       EnableIPv4 refusal false
-      EnableIPv6 refusal true
+      EnableIPv6 decision true
       Internal decision true
       Attachable decision true
       Ingress refusal true

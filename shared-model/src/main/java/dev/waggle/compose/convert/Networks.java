@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The attachments of services. Only a network that has one is created. */
 final class Networks {
@@ -79,17 +77,8 @@ final class Networks {
       stack.info(driver, "becomes overlay, which connects all nodes");
       body.put("Driver", "overlay");
     }
-    List<Value> pools = new ArrayList<>(network.get("ipam.config").items());
-    Value ipv6 = network.get("enable_ipv6");
-    if (body.text("Driver").equals("overlay")) {
-      Predicate<Value> isIpv6 = one -> one.is(true) || one.text("subnet").contains(":");
-      Stream.concat(Stream.of(ipv6), pools.stream())
-          .filter(isIpv6)
-          .forEach(one -> stack.idle(one, "on an overlay, which has only IPv4"));
-      pools.removeIf(isIpv6);
-    } else {
-      body.put("EnableIPv6", ipv6.json());
-    }
+    List<Value> pools = network.get("ipam.config").items();
+    body.put("EnableIPv6", network.get("enable_ipv6").json());
     if (network.get("enable_ipv4").is(false)) {
       stack.idle(network.get("enable_ipv4"), "in a swarm, which needs IPv4");
     }

@@ -4,6 +4,7 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
@@ -78,6 +79,10 @@ public record NetworkRow(
     return pools
         .map(all -> all.ipv4().stream().map(pool -> pool.subnet().toString()).toList())
         .orElse(List.of(subnet));
+  }
+
+  public Optional<Ipv6Pool> ipv6() {
+    return pools.flatMap(OverlayPools::ipv6);
   }
 
   public boolean isRecalledFrom(NodeId node) {

@@ -21,7 +21,7 @@ public enum Feature {
   INGRESS_EXTENSIONS(4, "enlarging ingress"),
 
   // 0.3
-  NETWORK_POOLS(5, "a network with several subnets or --aux-address"),
+  NETWORK_POOLS(5, "a network with IPv6, several subnets or --aux-address"),
   POLICIES(5, "this label or setting"),
   STACK_REVISIONS(5, "deploying a stack with revisions");
 

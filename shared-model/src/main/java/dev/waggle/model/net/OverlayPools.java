@@ -32,6 +32,7 @@ public record OverlayPools(List<IpamConfig> configs) {
   /** Whether it has no more than every version knows. */
   public boolean isPlain() {
     return configs.size() <= 1
+        && ipv6Configs().isEmpty()
         && configs.stream().allMatch(one -> one.auxiliaryOrEmpty().isEmpty());
   }
 
@@ -55,6 +56,23 @@ public record OverlayPools(List<IpamConfig> configs) {
     return ipv4().stream().map(Pool::subnet).reduce(Subnet::span);
   }
 
+  /** A valid network has at most one. */
+  public List<IpamConfig> ipv6Configs() {
+    return configs.stream().filter(IpamConfig::isIpv6).toList();
+  }
+
+  /** Empty unless it has subnets of both families. */
+  public Optional<Ipv6Pool> ipv6() {
+    for (IpamConfig config : configs) {
+      Optional<IpPrefix> prefix = config.subnet().filter(Ipv6::is).flatMap(IpPrefix::parse);
+      if (prefix.isPresent()) {
+        IpPrefix range = config.range().flatMap(IpPrefix::parse).orElse(prefix.get());
+        return span().map(span -> new Ipv6Pool(prefix.get(), range, config.gateway(), span));
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Whether a container may have the address. */
   public boolean hasHost(long address) {
     return ipv4().stream().anyMatch(pool -> pool.subnet().hasHost(address))
@@ -75,7 +93,11 @@ public record OverlayPools(List<IpamConfig> configs) {
     return configs.stream().flatMap(one -> one.gateway().stream());
   }
 
+  /** An IPv6 address takes the one that goes with it. */
   private LongStream numbers(Stream<String> addresses) {
-    return addresses.flatMapToLong(ip -> Ipv4.parse(ip).stream());
+    Optional<Ipv6Pool> ipv6 = ipv6();
+    return addresses
+        .map(ip -> ipv6.flatMap(pool -> pool.ipv4(ip)).orElse(ip))
+        .flatMapToLong(ip -> Ipv4.parse(ip).stream());
   }
 }

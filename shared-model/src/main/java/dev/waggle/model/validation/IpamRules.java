@@ -4,6 +4,7 @@ import static dev.waggle.model.validation.Checks.first;
 import static dev.waggle.model.validation.Checks.when;
 import static dev.waggle.model.validation.Violation.invalid;
 
+import dev.waggle.model.net.IpPrefix;
 import dev.waggle.model.spec.network.IpamConfig;
 import dev.waggle.model.spec.network.IpamOptions;
 import java.util.List;

@@ -93,7 +93,6 @@ class ConverterNotesTest {
       depends_on: [a] + /  a: {image: a, scale: 0} | depends_on[0] | 0 replicas
       gpus: [{count: 1}] | count | all GPUs
       /volumes: {a: {external: true, driver: b}} | a.driver | external
-      /networks: {default: {enable_ipv6: true}} | enable_ipv6 | IPv4
       """)
   void what_has_no_effect_is_a_warning(String entry, String key, String text) {
     assertOneNote(Note.Level.WARNING, entry, key, text);

@@ -19,8 +19,9 @@ final class Conntrack {
    */
   void keep(UdpFlows now, boolean unknown, HostAddresses host) {
     if (unknown || now.mayStrand(before)) {
-      FLOW.matcher(Programs.run("conntrack -L -f ipv4 -p udp").orThrow())
-          .results()
+      now.families().stream()
+          .map(family -> Programs.run("conntrack -L -p udp -f " + family).orThrow())
+          .flatMap(listed -> FLOW.matcher(listed).results())
           .map(
               line ->
                   new UdpFlows.Flow(line.group(1), Integer.parseInt(line.group(2)), line.group(3)))

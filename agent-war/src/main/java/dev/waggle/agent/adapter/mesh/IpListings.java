@@ -37,6 +37,10 @@ final class IpListings {
       this.words = words;
     }
 
+    String forIpv6() {
+      return command().replace("-4", "-6");
+    }
+
     String command() {
       return "ip -j " + options + " " + words;
     }

@@ -11,8 +11,16 @@ import java.util.function.Function;
  * What one table drops, no other one can accept, so the {@link FirewallLines} must stand in theirs.
  */
 final class Iptables {
+  private final String program;
   private boolean engineHadRules;
   private int misses;
+
+  /**
+   * @param program {@code iptables} or {@code ip6tables}
+   */
+  Iptables(String program) {
+    this.program = program;
+  }
 
   /**
    * @param withoutEngine whether no engine lets the tasks' own packets pass
@@ -35,8 +43,8 @@ final class Iptables {
   }
 
   /** Returns what was found; empty on a host without iptables. */
-  private static Optional<FirewallLines> change(Function<FirewallLines, List<String>> commands) {
-    if (Programs.find("iptables").isEmpty()) {
+  Optional<FirewallLines> change(Function<FirewallLines, List<String>> commands) {
+    if (Programs.find(program).isEmpty()) {
       return Optional.empty();
     }
     FirewallLines found = list();
@@ -49,13 +57,13 @@ final class Iptables {
   }
 
   /** One transaction: a rule that moves is never missing. */
-  private static Programs.Ended commit(List<String> commands) {
+  private Programs.Ended commit(List<String> commands) {
     return Programs.run(
-        "iptables-restore -w 5 --noflush",
+        program + "-restore -w 5 --noflush",
         "*filter\n" + String.join("\n", commands) + "\nCOMMIT\n");
   }
 
-  private static FirewallLines list() {
-    return new FirewallLines(Programs.run("iptables -w 5 -S").orThrow().lines().toList());
+  private FirewallLines list() {
+    return new FirewallLines(Programs.run(program + " -w 5 -S").orThrow().lines().toList());
   }
 }

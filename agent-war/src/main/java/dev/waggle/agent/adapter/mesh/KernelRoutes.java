@@ -119,8 +119,12 @@ final class KernelRoutes {
   }
 
   private static RoutingRules rules(IpListings ip) {
+    return rules(ip.of(Query.RULES));
+  }
+
+  static RoutingRules rules(JsonNode listed) {
     List<RoutingRules.Rule> found = new ArrayList<>();
-    for (JsonNode rule : ip.of(Query.RULES)) {
+    for (JsonNode rule : listed) {
       String mark = "fwmark " + rule.path("fwmark").asText() + "/" + rule.path("fwmask").asText();
       String to = "to " + rule.path("dst").asText() + "/" + rule.path("dstlen").asText();
       found.add(

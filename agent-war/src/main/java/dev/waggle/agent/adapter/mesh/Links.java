@@ -43,10 +43,11 @@ final class Links {
     Rewiring steps =
         before
             .flatMap(old -> withoutListing(old, wanted, repair, ip))
-            .orElseGet(() -> new Rewiring(scan(ip), wanted.whole()));
+            .orElseGet(() -> new Rewiring(scan(ip, hasIpv6(wanted)), wanted.whole()));
     // An engine may take a bridge away between the check and the step.
     Optional<String> fault =
-        rewire(steps, ip).flatMap(first -> rewire(new Rewiring(scan(ip), wanted.whole()), ip));
+        rewire(steps, ip)
+            .flatMap(first -> rewire(new Rewiring(scan(ip, hasIpv6(wanted)), wanted.whole()), ip));
     if (repair && fault.isEmpty() && before.isPresent() && wanted.isLarge()) {
       checkOnTheSide(wanted, ip);
     }
@@ -57,8 +58,8 @@ final class Links {
   void remove() {
     made = Optional.empty();
     IpListings ip = new IpListings();
-    if (rewire(new Rewiring(scan(ip), Wiring.NOTHING), ip).isPresent()) {
-      rewire(new Rewiring(scan(ip), Wiring.NOTHING), ip);
+    if (rewire(new Rewiring(scan(ip, false), Wiring.NOTHING), ip).isPresent()) {
+      rewire(new Rewiring(scan(ip, false), Wiring.NOTHING), ip);
     }
   }
 
@@ -113,7 +114,7 @@ final class Links {
    */
   private void checkOnTheSide(PlannedWiring wanted, IpListings ip) {
     listings
-        .poll(() -> wanted.differences(arp(new IpListings()), fdb(mac -> {})))
+        .poll(() -> wanted.differences(arp(new IpListings(), hasIpv6(wanted)), fdb(mac -> {})))
         .filter(doubted -> !doubted.arp().isEmpty() || !doubted.fdb().isEmpty())
         .flatMap(doubted -> rewire(wanted.mending(doubted), ip))
         .ifPresent(why -> LOG.log(Level.DEBUG, "restoring neighbours: {0}", why));
@@ -151,9 +152,13 @@ final class Links {
     return new Wiring(bridges, vxlans, Map.of(), Map.of(), Optional.empty());
   }
 
-  private static Wiring scan(IpListings ip) {
+  private static boolean hasIpv6(PlannedWiring wiring) {
+    return !wiring.plan().dualStacks().isEmpty();
+  }
+
+  private static Wiring scan(IpListings ip, boolean ipv6) {
     Wiring devices = devices(ip);
-    Map<At, String> arp = arp(ip);
+    Map<At, String> arp = arp(ip, ipv6);
     AtomicBoolean returns = new AtomicBoolean();
     Map<At, String> fdb = fdb(mac -> returns.compareAndSet(false, mac.equals(Wiring.RETURN_MAC)));
     Optional<String> wayBack =
@@ -170,11 +175,14 @@ final class Links {
     return link.path("flags").valueStream().anyMatch(flag -> flag.asText().equals("UP"));
   }
 
-  private static Map<At, String> arp(IpListings ip) {
+  private static Map<At, String> arp(IpListings ip, boolean ipv6) {
     Map<At, String> entries = new HashMap<>();
     Consumer<JsonNode> add = entry -> put(entries, entry, "dev", "dst", "lladdr");
     ip.known(Query.NEIGHBOURS)
         .ifPresentOrElse(all -> all.forEach(add), () -> each(Query.NEIGHBOURS.command(), add));
+    if (ipv6) {
+      each(Query.NEIGHBOURS.forIpv6(), add);
+    }
     return entries;
   }
 

@@ -14,6 +14,7 @@ import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.net.Ipv6Pool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +36,8 @@ final class MeshKernel {
   private final KernelRoutes routes = new KernelRoutes();
   private final HeldPorts ports;
   private final Ipv6Proxies proxies;
-  private final Iptables firewall = new Iptables();
+  private final Iptables firewall = new Iptables("iptables");
+  private final KernelIpv6 ipv6;
   private final Conntrack flows = new Conntrack();
   private final TunnelIntake intake = new TunnelIntake();
   private boolean hasTimeouts;
@@ -51,6 +53,7 @@ final class MeshKernel {
     this.tunnel = tunnel;
     this.rules = new Nftables(directory, intake);
     this.names = names;
+    this.ipv6 = new KernelIpv6(directory, withoutEngine);
     this.ports = new HeldPorts(directory);
     this.proxies = new Ipv6Proxies(directory);
   }
@@ -110,7 +113,10 @@ final class MeshKernel {
                     source,
                     HostSettings.engineLacksProxy(),
                     proxies.ports()),
-                before.flatMap(any -> rules.last())),
+                before
+                    .filter(old -> ipv6Pools(old).equals(ipv6Pools(plan)))
+                    .map(any -> rules.last())
+                    .orElse(List.of())),
             inspects);
     // A new task may be the first after a restart of the engine, which empties its chains.
     if (inspects || newTask || rewritten || engineRestarts) {
@@ -121,7 +127,8 @@ final class MeshKernel {
     despite(troubles, () -> tunnel.keep(plan, inspects));
     Stream.of(
             links.keep(new PlannedWiring(plan, ownsAddress, tunnel.device()), rewires, ip),
-            routes.complete(plan, ip))
+            routes.complete(plan, ip),
+            keepIpv6(plan, rewires || rewritten || engineRestarts, ip))
         .flatMap(Optional::stream)
         .findFirst()
         .filter(why -> hasBridges(plan.networks(), HostSurvey.devices(Devices.BRIDGES)))
@@ -153,6 +160,7 @@ final class MeshKernel {
     tunnel.remove();
     names.remove();
     routes.remove();
+    ipv6.remove();
     rules.remove();
     ports.giveUp();
     flows.keep(UdpFlows.NONE, false, host);
@@ -185,6 +193,15 @@ final class MeshKernel {
     host = HostSurvey.scan(ip);
   }
 
+  /** IPv4 works whatever becomes of it. */
+  private Optional<String> keepIpv6(MeshPlan plan, boolean repair, IpListings ip) {
+    try {
+      return ipv6.keep(plan, repair, ip);
+    } catch (NetworkFailure e) {
+      return Optional.of(e.text());
+    }
+  }
+
   private List<String> keepFirewall(boolean engineRestarts) {
     List<String> troubles = new ArrayList<>();
     // An engine that restarts is without its rules for a moment: that needs no advice.
@@ -196,6 +213,10 @@ final class MeshKernel {
                 .filter(advice -> !engineRestarts)
                 .ifPresent(troubles::add));
     return troubles;
+  }
+
+  private static List<Ipv6Pool> ipv6Pools(MeshPlan plan) {
+    return plan.dualStacks().stream().map(MeshPlan.DualStack::pool).toList();
   }
 
   private static Set<String> serving(MeshPlan plan) {

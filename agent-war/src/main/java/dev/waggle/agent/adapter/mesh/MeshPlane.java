@@ -35,6 +35,7 @@ public final class MeshPlane implements DataPlane {
   private final WireGuard tunnel;
   private final NameService names;
   private final MeshKernel kernel;
+  private final Path advertised;
 
   /**
    * Touches nothing yet.
@@ -43,6 +44,7 @@ public final class MeshPlane implements DataPlane {
    */
   public MeshPlane(Bridges bridges, Path keyFile) {
     this.bridges = new BridgeOrders(bridges, KernelLock.DIRECTORY);
+    this.advertised = keyFile.resolveSibling("accept-ra");
     this.tunnel = new WireGuard(keyFile);
     this.names = new NameService(KernelLock.DIRECTORY, this.bridges);
     this.kernel = new MeshKernel(KernelLock.DIRECTORY, tunnel, names, bridges.needsFirewallRules());
@@ -76,6 +78,9 @@ public final class MeshPlane implements DataPlane {
     if (!kept.contains(site.swarm().value())) {
       kept = Set.of(site.swarm().value());
       lock.tell(kept.stream()); // so that what is half made is found
+    }
+    if (site.table().networks().stream().anyMatch(network -> network.ipv6().isPresent())) {
+      KernelIpv6.keepAdvertisements(advertised);
     }
     BridgeOrders.Delivery delivery = bridges.order(site, repair);
     Set<String> devices = HostSurvey.devices(Devices.BRIDGES);

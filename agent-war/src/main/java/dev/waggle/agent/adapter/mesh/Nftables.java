@@ -85,9 +85,9 @@ final class Nftables {
     return whole || refused.isPresent();
   }
 
-  /** The first of the tables that were written last. */
-  Optional<RuleTable> last() {
-    return Optional.ofNullable(written.get(MeshRules.FAMILIES.get(0)));
+  /** The tables that were written last. */
+  List<RuleTable> last() {
+    return List.copyOf(written.values());
   }
 
   void remove() {

@@ -77,7 +77,11 @@ final class HostStatus {
 
   /** The networks that this host cannot have, each with the reason. */
   Map<NetworkId, String> clashes(List<NetworkRow> networks) {
-    return plane.form() == NetworkForm.MESH ? Map.of() : addresses.clashes(networks);
+    Map<NetworkId, String> clashes = addresses.ipv6Clashes(networks);
+    if (plane.form() != NetworkForm.MESH) {
+      clashes.putAll(addresses.clashes(networks));
+    }
+    return clashes;
   }
 
   /** The host's part of the node's report. */

@@ -24,7 +24,15 @@ final class Balancer {
    * @param types of that expression and of a target, as a map declares them
    * @param translation the statement, up to the look-up
    */
-  record Kind(String name, String key, String types, String translation) {}
+  record Kind(String name, String key, String types, String translation) {
+    Kind forIpv6() {
+      return new Kind(
+          name,
+          key.replace("ip ", "ip6 "),
+          types.replace("ipv4", "ipv6"),
+          translation.replace("ip ", "ip6 "));
+    }
+  }
 
   static final Kind VIRTUAL =
       new Kind("targets", "ip daddr", "ipv4_addr . classid : ipv4_addr", "dnat to");

@@ -60,6 +60,16 @@ public record FirewallLines(List<String> found) {
    * @param withoutEngine whether no engine lets the tasks' own packets pass
    */
   public List<String> keep(boolean withoutEngine) {
+    return keep(withoutEngine, NAMES, REFUSALS, TUNNELLED);
+  }
+
+  /** The same for {@code ip6tables}, where containers need neighbour discovery of their host. */
+  public List<String> keepIpv6(boolean withoutEngine) {
+    String icmp = FROM_BRIDGES + " -p ipv6-icmp -m icmp6 --icmpv6-type ";
+    return keep(withoutEngine, icmp + 135, icmp + 136);
+  }
+
+  private List<String> keep(boolean withoutEngine, String... input) {
     List<String> commands = new ArrayList<>();
     List<String> engine = ENGINE.stream().filter(chain -> found.contains("-N " + chain)).toList();
     for (String chain : engine) {
@@ -70,8 +80,8 @@ public record FirewallLines(List<String> found) {
         place(
             FORWARD, beforePolicy(), INTO, withoutEngine || !hasEngine() ? FROM_BRIDGES : OUT_OF));
     // Under Docker no such packet meets INPUT. Still, what the operator inserts later stays ahead.
-    if (!ours(INPUT).equals(lines(INPUT, NAMES, REFUSALS, TUNNELLED))) {
-      commands.addAll(place(INPUT, aheadOfOurs(INPUT), NAMES, REFUSALS, TUNNELLED));
+    if (!ours(INPUT).equals(lines(INPUT, input))) {
+      commands.addAll(place(INPUT, aheadOfOurs(INPUT), input));
     }
     found.stream()
         .filter(line -> line.endsWith(OURS))

@@ -93,7 +93,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
     return both;
   }
 
-  private static <T> Stream<T> missing(Set<T> these, Set<T> from) {
+  static <T> Stream<T> missing(Set<T> these, Set<T> from) {
     return these.stream().filter(one -> !from.contains(one));
   }
 

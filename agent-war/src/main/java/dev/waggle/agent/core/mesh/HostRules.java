@@ -19,7 +19,7 @@ final class HostRules {
   /** Translates the source to the gateway of the outgoing bridge. */
   static final String AS_GATEWAY = "snat to oifname map @gateway";
 
-  private static final String ENTER = "meta mark set meta mark | " + Marks.OVERLAY;
+  static final String ENTER = "meta mark set meta mark | " + Marks.OVERLAY;
 
   private final MeshPlan plan;
   private final RuleTable ip;
@@ -122,8 +122,9 @@ final class HostRules {
         "iifname @bridges ct state new jump forged",
         "iifname @internal ct state new ip daddr " + HOST + " icmp type echo-request accept",
         "iifname @internal ct state != { established, related } drop");
-    // Overlays have no IPv6, but a device has a link-local address by itself.
-    ip6.rules("nobody", "iifname " + ANY_BRIDGE + " drop");
-    ip6.rules("leave", "oifname " + ANY_BRIDGE + " drop");
+    // Without IPv6 on its network, a device still has a link-local address.
+    String others = plan.dualStacks().isEmpty() ? "" : " %1$s != @bridges";
+    ip6.rules("nobody", ("%1$s " + ANY_BRIDGE + others + " drop").formatted("iifname"));
+    ip6.rules("leave", ("%1$s " + ANY_BRIDGE + others + " drop").formatted("oifname"));
   }
 }

@@ -6,6 +6,7 @@ import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.spec.network.PortProtocol;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,8 +41,24 @@ public record MeshPlan(
   /** A virtual address, and those of the tasks that take its connections in turn. */
   public record Virtual(NetworkId network, String ip, List<String> targets) {}
 
+  /** A network that has IPv6, too. */
+  public record DualStack(NetworkRow row, Ipv6Pool pool) {
+    public String bridge() {
+      return Devices.bridge(row.id());
+    }
+  }
+
   /** A port of the host. */
   public record HostPort(PortProtocol protocol, int number) {
+    /** In a set or map of nftables. */
+    String key() {
+      return protocol.apiName() + " . " + number;
+    }
+
+    String chain() {
+      return "p-" + protocol.apiName() + "-" + number;
+    }
+
     @Override
     public String toString() {
       return number + "/" + protocol.apiName();
@@ -88,7 +105,17 @@ public record MeshPlan(
         : List.of();
   }
 
-  /** That one, and then its extensions. */
+  List<Virtual> virtualsOn(NetworkId network) {
+    return virtuals.stream().filter(one -> one.network().equals(network)).toList();
+  }
+
+  public List<DualStack> dualStacks() {
+    return networks.stream()
+        .flatMap(row -> row.ipv6().map(pool -> new DualStack(row, pool)).stream())
+        .toList();
+  }
+
+  /** The first ingress network, and then its extensions. */
   List<NetworkRow> ingresses() {
     return networks.stream()
         .filter(NetworkRow::ingress)

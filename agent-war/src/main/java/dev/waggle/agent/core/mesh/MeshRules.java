@@ -27,7 +27,7 @@ public final class MeshRules {
 
   /** Five days, which is also the kernel's default. */
   private static final String TIMEOUT =
-      "ct timeout long { protocol tcp; l3proto ip; policy = { established : 432000 }; }";
+      "ct timeout long { protocol tcp; l3proto %s; policy = { established : 432000 }; }";
 
   static final String ANY_BRIDGE = quoted(Devices.BRIDGES + "*");
   static final String ANY_VXLAN = quoted(Devices.VXLANS + "*");
@@ -41,7 +41,7 @@ public final class MeshRules {
   private final Optional<String> longLived;
 
   private final RuleTable ip;
-  private final RuleTable ip6 = new RuleTable("ip6");
+  private final RuleTable ip6;
   private final RuleTable bridge = new RuleTable("bridge");
   private final RuleTable arp = new RuleTable("arp");
 
@@ -69,32 +69,40 @@ public final class MeshRules {
     }
   }
 
-  private MeshRules(MeshPlan plan, Host host, RuleTable ip) {
-    this.ip = ip;
+  private MeshRules(MeshPlan plan, Host host, List<RuleTable> before) {
+    this.ip = successor("ip", before);
+    this.ip6 = successor("ip6", before);
     this.plan = plan;
     this.longLived =
         Optional.of("meta l4proto tcp ct timeout set \"long\"").filter(rule -> host.hasTimeouts());
   }
 
+  private static RuleTable successor(String family, List<RuleTable> before) {
+    return before.stream()
+        .filter(table -> table.family().equals(family))
+        .findFirst()
+        .map(RuleTable::successor)
+        .orElseGet(() -> new RuleTable(family));
+  }
+
   /** The tables, in the order of {@link #FAMILIES}. */
   public static List<RuleTable> of(MeshPlan plan, NameRules names, Host host) {
-    return of(plan, names, host, Optional.empty());
+    return of(plan, names, host, List.of());
   }
 
   /**
    * The same, at the cost of the tasks that differ.
    *
-   * @param before the first table of an earlier plan
+   * @param before the tables of an earlier plan with the same IPv6 subnets
    */
   public static List<RuleTable> of(
-      MeshPlan plan, NameRules names, Host host, Optional<RuleTable> before) {
-    MeshRules rules =
-        new MeshRules(
-            plan, host, before.map(RuleTable::successor).orElseGet(() -> new RuleTable("ip")));
+      MeshPlan plan, NameRules names, Host host, List<RuleTable> before) {
+    MeshRules rules = new MeshRules(plan, host, before);
     HostRules ofHost = new HostRules(plan, rules.ip);
     rules.hooks();
     rules.engineBridges(rules.ip, host);
-    if (plan.machines().hasIpv6()) {
+    List<MeshPlan.DualStack> dual = plan.dualStacks();
+    if (plan.machines().hasIpv6() || !dual.isEmpty()) {
       filterHooks(rules.ip6);
       rules.engineBridges(rules.ip6, host);
     }
@@ -109,8 +117,13 @@ public final class MeshRules {
     rules.ownMembers(host.audit());
     ofHost.ownConnections(host.audit().proxied());
     new PortRules(plan, rules.ip, rules.ip6, rules.bridge, rules.longLived).write(host);
-    rules.segments();
+    rules.segments(rules.ip, plan.networks());
     rules.borders();
+    if (!dual.isEmpty()) {
+      rules.translationHooks(rules.ip6);
+      rules.segments(rules.ip6, dual.stream().map(MeshPlan.DualStack::row).toList());
+      new Ipv6Rules(plan, rules.ip6, rules.longLived).write(rules.bridge, host.audit());
+    }
     return List.of(rules.ip, rules.ip6, rules.bridge, rules.arp);
   }
 
@@ -121,20 +134,17 @@ public final class MeshRules {
 
   /** For {@code nft -f}: the one thing that the rules can do without. */
   public static String timeoutTrial() {
-    return "table ip " + RuleTable.NAME + "-trial {\n" + TIMEOUT + "\n}\n";
+    return "table ip " + RuleTable.NAME + "-trial {\n" + TIMEOUT.formatted("ip") + "\n}\n";
   }
 
   /** Each comes just before the engine's own rules. */
   private void hooks() {
-    longLived.ifPresent(rule -> ip.object(TIMEOUT));
+
     filterHooks(ip);
-    ip.hook("remember", "type filter hook prerouting priority -150");
-    ip.hook("pre", "type nat hook prerouting priority -110");
-    ip.hook("steer", "type filter hook prerouting priority -90");
-    ip.hook("steerout", "type route hook output priority -90");
+    translationHooks(ip);
     ip.hook("leave", "type filter hook output priority 0");
     ip.hook("out", "type nat hook output priority -110");
-    ip.hook("post", "type nat hook postrouting priority 90");
+
     ip.hook("nobody", "type filter hook input priority -10");
     ip.hook("lastin", "type filter hook input priority 200");
     ip.hook("last", "type filter hook input priority 100000"); // behind all firewalls
@@ -145,6 +155,15 @@ public final class MeshRules {
     bridge.hook("pre", "type filter hook prerouting priority -300");
     bridge.hook("post", "type filter hook postrouting priority 0");
     bridge.hook("wrap", "type filter hook postrouting priority 10");
+  }
+
+  private void translationHooks(RuleTable table) {
+    longLived.ifPresent(rule -> table.object(TIMEOUT.formatted(table.family())));
+    table.hook("remember", "type filter hook prerouting priority -150");
+    table.hook("pre", "type nat hook prerouting priority -110");
+    table.hook("steer", "type filter hook prerouting priority -90");
+    table.hook("steerout", "type route hook output priority -90");
+    table.hook("post", "type nat hook postrouting priority 90");
   }
 
   private static void filterHooks(RuleTable table) {
@@ -229,17 +248,17 @@ public final class MeshRules {
    * Clients outside, and containers from before a node with a smaller MTU joined, would send too
    * much at once.
    */
-  private void segments() {
+  private void segments(RuleTable table, List<NetworkRow> networks) {
+    int headers = table.isIpv6() ? TCP_HEADERS + 20 : TCP_HEADERS;
     Map<Integer, List<String>> bySize = new TreeMap<>();
-    plan.networks()
-        .forEach(
-            network ->
-                bySize
-                    .computeIfAbsent(network.mtu() - TCP_HEADERS, none -> new ArrayList<>())
-                    .add(device(network.id())));
+    networks.forEach(
+        network ->
+            bySize
+                .computeIfAbsent(network.mtu() - headers, none -> new ArrayList<>())
+                .add(device(network.id())));
     bySize.forEach(
         (size, devices) ->
-            ip.rules(
+            table.rules(
                 "guard",
                 "tcp flags syn oifname { %1$s } tcp option maxseg size > %2$s tcp option maxseg size set %2$s"
                     .formatted(String.join(", ", devices), size)));

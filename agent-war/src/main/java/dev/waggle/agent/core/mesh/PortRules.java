@@ -48,7 +48,7 @@ final class PortRules {
     machines();
     answersByUdp();
     Consumer<String> nets = ip.set("nets", "type ipv4_addr; flags interval");
-    plan.networks().forEach(network -> nets.accept(network.subnet()));
+    plan.networks().forEach(network -> network.subnets().forEach(nets));
     if (plan.ingress().isPresent()) {
       wayBack();
       plan.machines().here().ingressAddress().ifPresent(own -> sources(own, host.ownsAddress()));
@@ -67,14 +67,13 @@ final class PortRules {
     Consumer<String> refusedByIpv6 = ip6.set("published", type);
     Balancer balancer = new Balancer(ip, Balancer.PUBLISHED, longLived);
     for (Published one : plan.published()) {
-      String protocol = one.port().protocol().apiName();
-      String key = protocol + " . " + one.port().number();
+      String key = one.port().key();
       published.accept(key);
       if (one.backends().isEmpty() || !proxied.contains(one.port())) {
         refusedByIpv6.accept(key);
       }
       if (!one.backends().isEmpty()) {
-        String chain = "p-" + protocol + "-" + one.port().number();
+        String chain = one.port().chain();
         ports.accept(key, "goto " + chain);
         if (!one.keepsClientAddress()) {
           ip.rules(chain, Marks.set(Marks.HIDDEN));
@@ -94,7 +93,8 @@ final class PortRules {
     }
   }
 
-  private void machines() {
+  /** Who was asked, by the MAC address that a frame comes from. */
+  static void askedMachines(MeshPlan plan, RuleTable ip, RuleTable bridge) {
     BiConsumer<String, String> marks = ip.map("asked", "type ether_addr : mark");
     BiConsumer<String, String> zones = ip.map("zones", "typeof ether saddr : ct zone");
     BiConsumer<String, String> macs = bridge.map("asked", "type mark : ether_addr");
@@ -104,6 +104,10 @@ final class PortRules {
       zones.accept(Machines.mac(other), String.valueOf(other.number()));
       macs.accept(mark, Machines.mac(other));
     }
+  }
+
+  private void machines() {
+    askedMachines(plan, ip, bridge);
     ip.set("home", "type ipv4_addr . ipv4_addr");
     Map<String, TaskElements.Tasks> homes = new HashMap<>();
     for (Published one : plan.published()) {
@@ -148,7 +152,7 @@ final class PortRules {
             "iifname "
                 + MeshRules.device(network.id())
                 + " ip daddr != "
-                + network.subnet()
+                + MeshPlan.any(network.subnets())
                 + " ip saddr set ip saddr . udp sport map @answers");
       }
     }
@@ -158,9 +162,14 @@ final class PortRules {
     return plan.anyIngress(one -> MeshRules.device(one.id()));
   }
 
-  private void wayBack() {
-    String from = "iifname " + ingressBridges();
-    String to = "oifname " + ingressBridges();
+  /**
+   * Notes who was asked, marks the replies for that machine, and lets no other connection pass.
+   *
+   * @param subnets of ingress, in the table's family
+   */
+  static void remember(MeshPlan plan, RuleTable ip, Optional<String> longLived, String subnets) {
+    String bridges = plan.anyIngress(one -> MeshRules.device(one.id()));
+    String from = "iifname " + bridges;
     // A client may use one source port towards two machines, which may pick the same task. In zones
     // of their own these are two connections, and the kernel gives one another port.
     ip.rules("first", from + " ct original zone set ether saddr map @zones");
@@ -168,8 +177,16 @@ final class PortRules {
     ip.rules("remember", from + " ct state new ct mark set ether saddr map @asked");
     ip.rules(
         "steer",
-        "ip saddr %s ct direction reply %s meta mark set ct mark & 0x8000ffff"
-            .formatted(plan.anyIngress(NetworkRow::subnet), Marks.has(Marks.ASKED)));
+        "%s saddr %s ct direction reply %s meta mark set ct mark & 0x8000ffff"
+            .formatted(ip.family(), subnets, Marks.has(Marks.ASKED)));
+    ip.rules(
+        "guard",
+        "%s oifname %s ct state new ct status & dnat == 0 %s drop"
+            .formatted(from, bridges, Marks.lacks(Marks.ASKED)));
+  }
+
+  private void wayBack() {
+    remember(plan, ip, longLived, plan.anyIngress(NetworkRow::subnet));
     bridge.rules(
         "post", "ether daddr " + Wiring.RETURN_MAC + " ether daddr set meta mark map @asked");
     // What a task on ingress asks of its own machine is not routed, and would keep the task's MAC
@@ -180,14 +197,6 @@ final class PortRules {
             + plan.anyIngress(one -> MeshRules.quoted(Devices.vxlan(one.id())))
             + " ether type ip ether saddr set "
             + Machines.mac(plan.machines().here()));
-    ip.rules(
-        "guard",
-        from
-            + " "
-            + to
-            + " ct state new ct status & dnat == 0 "
-            + Marks.lacks(Marks.ASKED)
-            + " drop");
   }
 
   /**

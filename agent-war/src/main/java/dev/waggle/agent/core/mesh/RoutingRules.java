@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record RoutingRules(List<Rule> found) {
   private static final int FIRST = 5187;
   private static final int BEHIND_THE_HOSTS = 40187;
-  private static final List<String> TABLES =
+  public static final List<String> TABLES =
       List.of(Wiring.ROUTES, HostRoutes.OVERLAYS, HostRoutes.DEAD_ENDS);
 
   /**
@@ -34,6 +34,27 @@ public record RoutingRules(List<Rule> found) {
 
   /** Lines for {@code ip -batch}. A rule that moves is never missing. */
   public List<String> keep(List<NetworkRow> networks, HostAddresses host) {
+    List<Rule> wanted = ofMarks();
+    wanted.add(new Rule(BEHIND_THE_HOSTS, "", HostRoutes.DEAD_ENDS, true));
+    for (NetworkRow network : networks) {
+      // Such a route ends the search before the last table.
+      Optional.of(network.subnet())
+          .filter(subnet -> host.rejects(Subnet.of(subnet)))
+          .ifPresent(
+              subnet ->
+                  wanted.add(new Rule(FIRST + 2, "to " + subnet, HostRoutes.DEAD_ENDS, true)));
+    }
+    return steps(wanted);
+  }
+
+  /** The same for {@link Ipv6Routes}. */
+  public List<String> keepIpv6() {
+    List<Rule> wanted = ofMarks();
+    wanted.add(new Rule(FIRST + 2, "", HostRoutes.DEAD_ENDS, true));
+    return steps(wanted);
+  }
+
+  private List<Rule> ofMarks() {
     // A rule without a priority gets in front of all others. With those of wg-quick, marked packets
     // would go into the VPN.
     int ahead =
@@ -50,16 +71,7 @@ public record RoutingRules(List<Rule> found) {
     wanted.add(
         new Rule(
             second, "fwmark " + Marks.OVERLAY + "/" + Marks.OVERLAY, HostRoutes.OVERLAYS, true));
-    wanted.add(new Rule(BEHIND_THE_HOSTS, "", HostRoutes.DEAD_ENDS, true));
-    for (NetworkRow network : networks) {
-      // Such a route ends the search before the last table.
-      Optional.of(network.subnet())
-          .filter(subnet -> host.rejects(Subnet.of(subnet)))
-          .ifPresent(
-              subnet ->
-                  wanted.add(new Rule(FIRST + 2, "to " + subnet, HostRoutes.DEAD_ENDS, true)));
-    }
-    return steps(wanted);
+    return wanted;
   }
 
   /** Lines that delete all of ours. */

@@ -178,6 +178,9 @@ public final class RuleTable {
 
   /** Writes only what differs from the table before; empty if nothing does. */
   public String after(RuleTable before) {
+    if (!sets.keySet().equals(before.sets.keySet())) {
+      return over(before.intact()); // the first network with IPv6 has come, or the last has gone
+    }
     String differences = differences(before);
     if (seal().equals(before.seal())) {
       return differences;

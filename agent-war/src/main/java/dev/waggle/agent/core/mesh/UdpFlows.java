@@ -1,6 +1,8 @@
 package dev.waggle.agent.core.mesh;
 
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.spec.network.PortProtocol;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ public final class UdpFlows {
 
   private final Map<String, List<String>> byVip = new HashMap<>();
   private final Map<Integer, List<MeshPlan.Backend>> byPort = new HashMap<>();
+  private final List<Ipv6Pool> ipv6 = new ArrayList<>();
 
   /**
    * Flows that the kernel tracks.
@@ -30,10 +33,20 @@ public final class UdpFlows {
   private UdpFlows() {}
 
   public UdpFlows(MeshPlan plan) {
+    plan.dualStacks().forEach(network -> ipv6.add(network.pool()));
     plan.virtuals().forEach(one -> byVip.put(one.ip(), one.targets()));
     plan.published().stream()
         .filter(one -> one.port().protocol() == PortProtocol.UDP)
         .forEach(one -> byPort.put(one.port().number(), one.backends()));
+  }
+
+  /** Those that its flows may have, as {@code conntrack} names them. */
+  public List<String> families() {
+    return ipv6.isEmpty() ? List.of("ipv4") : List.of("ipv4", "ipv6");
+  }
+
+  private String asIpv4(String address) {
+    return ipv6.stream().flatMap(pool -> pool.ipv4(address).stream()).findFirst().orElse(address);
   }
 
   /** Whether the change from {@code before} can have left a flow behind. */
@@ -67,7 +80,8 @@ public final class UdpFlows {
    *
    * @param own tells the host's addresses: its questions to the same port elsewhere are left alone
    */
-  public boolean isStranded(Flow flow, UdpFlows before, Predicate<String> own) {
+  public boolean isStranded(Flow tracked, UdpFlows before, Predicate<String> own) {
+    Flow flow = new Flow(asIpv4(tracked.asked()), tracked.port(), asIpv4(tracked.answering()));
     if (byVip.containsKey(flow.asked()) || before.byVip.containsKey(flow.asked())) {
       return !byVip.getOrDefault(flow.asked(), List.of()).contains(flow.answering());
     }

@@ -5,6 +5,8 @@ import dev.waggle.agent.core.network.Devices;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,10 +135,17 @@ public record Wiring(
     }
     Map<At, String> arp = new HashMap<>();
     Map<At, String> fdb = new HashMap<>();
+    Map<NetworkId, Ipv6Pool> ipv6 = new HashMap<>();
+    plan.dualStacks().forEach(network -> ipv6.put(network.row().id(), network.pool()));
     for (Neighbour one : neighbours) {
       String device = devices.get(one.network());
       if (device != null) {
         arp.put(new At(device, one.ip()), one.mac());
+        Ipv6Pool pool = ipv6.get(one.network());
+        // A machine has its one address on all ingress networks.
+        if (pool != null && pool.span().contains(Ipv4.number(one.ip()))) {
+          arp.put(new At(device, pool.address(one.ip())), one.mac());
+        }
         fdb.put(new At(device, one.mac()), one.via() + ways.getOrDefault(one.network(), ""));
       }
     }

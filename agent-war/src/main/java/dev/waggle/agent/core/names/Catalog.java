@@ -50,7 +50,8 @@ public final class Catalog {
         Optional<NetworkNames> held =
             Optional.ofNullable(networks.get(network.id()))
                 .filter(names -> names.network().name().equals(network.name()))
-                .filter(names -> names.network().subnet().equals(network.subnet()));
+                .filter(names -> names.network().subnet().equals(network.subnet()))
+                .filter(names -> names.network().pools().equals(network.pools()));
         next.put(network.id(), held.orElseGet(() -> new NetworkNames(network)));
         (held.isPresent() ? kept : fresh).put(network.id(), new Rows());
       }
@@ -133,6 +134,8 @@ public final class Catalog {
     List<NetworkId> large =
         view.networks().stream()
             .filter(id -> networks.containsKey(id) && networks.get(id).size() >= LARGE)
+            // A view would filter the AAAA records out of the shared resolver's answers.
+            .filter(id -> networks.containsKey(id) && networks.get(id).network().ipv6().isEmpty())
             .toList();
     return large.isEmpty() || !view.outside().isEmpty()
         ? Optional.empty()

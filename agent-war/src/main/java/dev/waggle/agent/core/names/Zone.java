@@ -190,7 +190,8 @@ public final class Zone {
     return new ZoneFiles(
         answers,
         this::nameOf,
-        networks.stream().flatMap(network -> network.network().subnets().stream()).toList());
+        networks.stream().flatMap(network -> network.network().subnets().stream()).toList(),
+        networks.stream().flatMap(network -> network.network().ipv6().stream()).toList());
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.names.NetworkNames.Claim;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,14 +16,20 @@ public final class ZoneFiles {
   private static final int ADDRESSES_OF_A_PART = 8;
   private static final int MOST_PARTS = 8_192;
 
+  /** So many of one name fit a DNS message. */
+  private static final int MOST_IPV6_ADDRESSES = 2_000;
+
   private final Map<String, List<Claim>> answers;
   private final Function<String, Optional<String>> reverse;
   private final List<String> subnets;
+  private final List<Ipv6Pool> ipv6;
 
   ZoneFiles(
       Map<String, List<Claim>> answers,
       Function<String, Optional<String>> reverse,
-      List<String> subnets) {
+      List<String> subnets,
+      List<Ipv6Pool> ipv6) {
+    this.ipv6 = ipv6;
     this.answers = answers;
     this.reverse = reverse;
     this.subnets = subnets;
@@ -65,16 +72,21 @@ public final class ZoneFiles {
     Map<Integer, StringBuilder> others = new TreeMap<>();
     answers.forEach(
         (name, claims) -> {
+          int room = MOST_IPV6_ADDRESSES;
           for (String ip : addresses(claims)) {
             int part = partOf.applyAsInt(ip);
             if (wanted.test(part)) {
               // The first name of an address is the answer to a reverse lookup.
-              (reverse.apply(ip).filter(name::equals).isPresent() ? firsts : others)
-                  .computeIfAbsent(part, none -> new StringBuilder())
-                  .append(ip)
-                  .append(' ')
-                  .append(name)
-                  .append('\n');
+              StringBuilder text =
+                  (reverse.apply(ip).filter(name::equals).isPresent() ? firsts : others)
+                      .computeIfAbsent(part, none -> new StringBuilder());
+              text.append(ip).append(' ').append(name).append('\n');
+              for (Ipv6Pool pool : ipv6) {
+                if (room > 0 && pool.span().contains(Ipv4.number(ip))) {
+                  room--;
+                  text.append(pool.address(ip)).append(' ').append(name).append('\n');
+                }
+              }
             }
           }
         });

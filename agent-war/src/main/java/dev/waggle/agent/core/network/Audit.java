@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What only the engine knows of its containers and networks, as far as the mesh must follow it.
@@ -73,6 +74,14 @@ public record Audit(
 
   public Audit with(List<Proxied> ports, List<String> devices) {
     return new Audit(strangeMacs, ports, devices, troubles);
+  }
+
+  public Audit and(List<String> moreTroubles) {
+    return new Audit(
+        strangeMacs,
+        proxied,
+        bridges,
+        Stream.concat(troubles.stream(), moreTroubles.stream().sorted()).toList());
   }
 
   private static boolean isToRun(MemberRow task) {

@@ -30,6 +30,8 @@ public record HostAddresses(
 
   private static final int ETHERNET = 1500;
   private static final int MOST_ADDRESSES = 16;
+  private static final String OWN_NETWORK =
+      " is this node's own network: recreate the overlay with another --subnet";
   private static final Subnet LOOPBACK = Subnet.of("127.0.0.0/8");
 
   /**
@@ -67,7 +69,7 @@ public record HostAddresses(
 
   /** Whether packets to it end on this host, gateways of overlays aside. */
   public boolean isLocal(String ip) {
-    return owns(ip) || LOOPBACK.contains(Ipv4.number(ip));
+    return owns(ip) || LOOPBACK.contains(Ipv4.parse(ip).orElse(0));
   }
 
   /**
@@ -207,13 +209,25 @@ public record HostAddresses(
         used.stream()
             .filter(Subnet.of(network.subnet())::overlaps)
             .findFirst()
-            .ifPresent(
-                own ->
-                    clashes.put(
-                        network.id(),
-                        own
-                            + " is this node's own network: recreate the overlay with another --subnet"));
+            .ifPresent(own -> clashes.put(network.id(), own + OWN_NETWORK));
       }
+    }
+    return clashes;
+  }
+
+  /** The same for IPv6, where an engine makes each subnet a route of the host in both modes. */
+  public Map<NetworkId, String> ipv6Clashes(List<NetworkRow> networks) {
+    Map<NetworkId, String> clashes = new HashMap<>();
+    for (NetworkRow network : networks) {
+      network
+          .ipv6()
+          .filter(pool -> ipv6.stream().map(OwnedIpv6::ip).anyMatch(pool.prefix()::has))
+          .filter(
+              any ->
+                  addresses.stream()
+                      .map(Owned::device)
+                      .noneMatch(Devices.bridge(network.id())::equals))
+          .ifPresent(pool -> clashes.put(network.id(), pool.subnet() + OWN_NETWORK));
     }
     return clashes;
   }

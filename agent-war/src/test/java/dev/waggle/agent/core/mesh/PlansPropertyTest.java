@@ -131,7 +131,7 @@ class PlansPropertyTest {
   }
 
   private static RuleTable rules(MeshPlan plan, Optional<RuleTable> before) {
-    return MeshRules.of(plan, NameRules.NONE, HOST, before).get(0);
+    return MeshRules.of(plan, NameRules.NONE, HOST, before.stream().toList()).get(0);
   }
 
   private static PlannedWiring wiring(MeshPlan plan) {

@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.HostAddresses.Owned;
 import dev.waggle.agent.core.network.HostAddresses.Routed;
+import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
+import dev.waggle.model.spec.network.IpamConfig;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HostAddressesTest {
@@ -64,5 +69,26 @@ class HostAddressesTest {
   @Test
   void other_machines_are_told_only_addresses_that_they_may_see() {
     assertThat(host.addressesBeside("10.71.0.1")).containsOnly("192.0.2.5");
+  }
+
+  @Test
+  void an_ipv6_subnet_must_not_hold_an_address_of_the_host() {
+    List<IpamConfig> pools =
+        Stream.of(Shop.FRONT.subnet(), "fd00::/64")
+            .map(
+                cidr ->
+                    new IpamConfig(
+                        Optional.of(cidr), Optional.empty(), Optional.empty(), Extra.NONE))
+            .toList();
+    HostAddresses onLan =
+        new HostAddresses(
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(new HostAddresses.OwnedIpv6("eth0", "fd00::5", 1500)));
+    assertThat(
+            onLan.ipv6Clashes(
+                List.of(Shop.BACK, Shop.FRONT.withPools(Optional.of(new OverlayPools(pools))))))
+        .containsOnlyKeys(Shop.FRONT.id());
   }
 }

@@ -19,7 +19,7 @@ record CarriedPools(NetworkInspect network, List<String> notes) {
    * @param all the networks of both swarms
    */
   static CarriedPools of(NetworkInspect old, List<NetworkInspect> all) {
-    if (!NetworkSteps.isOverlay(old) || old.ipam().pools().isPlain()) {
+    if (!NetworkSteps.isOverlay(old) || (old.ipam().pools().isPlain() && !old.enableIpv6())) {
       return new CarriedPools(old, List.of());
     }
     List<Subnet> taken =
@@ -30,7 +30,16 @@ record CarriedPools(NetworkInspect network, List<String> notes) {
             .toList();
     List<IpamConfig> kept = new ArrayList<>();
     List<String> notes = new ArrayList<>();
+    if (old.enableIpv6()) {
+      notes.add(
+          old.ingress()
+              ? "IPv6 clients reach its tasks by IPv6 here. A service that listens only on IPv4 needs the label dev.waggle.client-address=node."
+              : "Its names have IPv6 addresses here, too: let its servers listen on both families.");
+    }
     for (IpamConfig pool : old.ipam().pools().configs()) {
+      if (pool.isIpv6()) {
+        continue; // each of Docker's engines chooses one for itself
+      }
       kept.add(pool);
       Optional<Subnet> span = new OverlayPools(kept).span();
       if (kept.size() > 1 && span.filter(it -> fits(it, taken)).isEmpty()) {
@@ -40,15 +49,24 @@ record CarriedPools(NetworkInspect network, List<String> notes) {
                 .formatted(pool.subnet().orElse("")));
       }
     }
-    NetworkIpam ipam = old.ipam();
-    return new CarriedPools(
-        old.withIpam(
-            new NetworkIpam(
-                ipam.driver(),
-                ipam.options(),
-                Optional.of(kept.stream().map(NetworkIpamConfig::of).toList()),
-                ipam.extra())),
-        notes);
+    return new CarriedPools(with(old, kept), notes);
+  }
+
+  /** A network of this swarm without the IPv6 subnet, which is not copied. */
+  static NetworkInspect comparable(NetworkInspect own) {
+    return own.enableIpv6() && NetworkSteps.isOverlay(own)
+        ? with(own, own.ipam().pools().configs().stream().filter(pool -> !pool.isIpv6()).toList())
+        : own;
+  }
+
+  private static NetworkInspect with(NetworkInspect network, List<IpamConfig> pools) {
+    NetworkIpam ipam = network.ipam();
+    return network.withIpam(
+        new NetworkIpam(
+            ipam.driver(),
+            ipam.options(),
+            Optional.of(pools.stream().map(NetworkIpamConfig::of).toList()),
+            ipam.extra()));
   }
 
   private static boolean fits(Subnet span, List<Subnet> taken) {

@@ -104,7 +104,8 @@ final class NetworkSteps {
     return Step.compared(
         Kind.NETWORK,
         old.name(),
-        Differences.between(request(shown, subnets), request(own, subnets)));
+        Differences.between(
+            request(shown, subnets), request(CarriedPools.comparable(own), subnets)));
   }
 
   private Step created(NetworkInspect old) {
@@ -146,9 +147,7 @@ final class NetworkSteps {
     if (!isOverlay(old) || !addressDriver(old).equals("default")) {
       return Optional.of("network and IPAM plugins are not supported");
     }
-    if (old.enableIpv6()) {
-      return Optional.of("an overlay network has no IPv6");
-    }
+
     return subnet(old)
         .filter(subnet -> subnet.length() > LONGEST_PREFIX)
         .map(subnet -> subnet + " is too small: an overlay network needs a /" + LONGEST_PREFIX);
@@ -187,6 +186,7 @@ final class NetworkSteps {
   private static boolean isDefaultIngress(NetworkInspect network, Inventory.Swarm swarm) {
     return network.ingress()
         && network.name().equals("ingress")
+        && !network.enableIpv6()
         && options(network).isEmpty()
         && network.labels().orElse(Map.of()).isEmpty()
         && isFromPool(network, swarm)

@@ -9,6 +9,7 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
@@ -46,9 +47,11 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
         : allocate(network).map(why -> "network " + network.name() + ": " + why);
   }
 
-  /** What the user has said of its addresses. */
+  /** What the user has said of its IPv4 addresses. */
   static List<IpamConfig> asked(Network network) {
-    return network.spec().ipamOptions().flatMap(IpamOptions::configs).orElse(List.of());
+    return network.spec().ipamOptions().flatMap(IpamOptions::configs).orElse(List.of()).stream()
+        .filter(pool -> !pool.isIpv6())
+        .toList();
   }
 
   private Optional<String> move(Overlay overlay) {
@@ -99,6 +102,11 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
   }
 
   private Optional<String> allocate(Network network, Subnet subnet) {
+    Optional<String> lack =
+        new OverlayPools(configs(network, subnet)).ipv6().flatMap(Ipv6Pool::lack);
+    if (lack.isPresent()) {
+      return lack;
+    }
     Optional<String> named = Optional.ofNullable(Overlay.optionsOf(network).get(Overlay.VNI));
     Optional<Long> vni =
         named.isEmpty()
@@ -134,6 +142,9 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
     }
     if (configs.isEmpty()) {
       configs.add(config(Optional.empty(), span));
+    }
+    if (network.spec().asksForIpv6()) {
+      configs.add(Ipv6Allocation.config(network, span, configs.get(0).gateway().orElseThrow()));
     }
     return configs;
   }

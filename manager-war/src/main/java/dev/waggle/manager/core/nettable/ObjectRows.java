@@ -10,6 +10,7 @@ import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.object.Node;
@@ -146,7 +147,7 @@ final class ObjectRows {
             .orElse(path.mtu());
     int headers =
         (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES) + (path.ipv6() ? IPV6_BYTES : 0);
-    int mtu = Math.max(LEAST_MTU, link - headers);
+    int mtu = Math.max(spec.asksForIpv6() ? Ipv6Pool.LEAST_MTU : LEAST_MTU, link - headers);
     boolean hasSuccessor =
         !state.networks().contains(overlay.id()) && state.holdings().ingress().isPresent();
     return new NetworkRow(

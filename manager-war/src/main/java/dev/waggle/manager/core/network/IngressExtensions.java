@@ -150,6 +150,7 @@ public final class IngressExtensions {
     return first
         .spec()
         .withName(Optional.of(name))
+        .withIpv6Enabled(Optional.of(true).filter(on -> first.spec().asksForIpv6()))
         .withLabels(Optional.of(Map.of(OverlayLabels.EXTENSION, "true")))
         .withDriverConfiguration(
             Optional.of(

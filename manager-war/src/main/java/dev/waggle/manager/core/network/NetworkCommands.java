@@ -51,7 +51,14 @@ public final class NetworkCommands {
   static Verdict<NetworkId> add(Draft draft, NetworkSpec spec, DecisionContext context) {
     List<Network> others = draft.state().networks().stream().toList();
     Optional<Rejection> refusal =
-        subnetTaken(others, spec).or(() -> vxlanIdTaken(others, spec)).or(() -> full(others));
+        subnetTaken(others, spec)
+            .or(
+                () ->
+                    PoolSpecs.ipv6Holder(draft.state(), spec)
+                        .filter(any -> !NetworkSpecs.hasHostDriver(spec))
+                        .map(NetworkCommands::overlap))
+            .or(() -> vxlanIdTaken(others, spec))
+            .or(() -> full(others));
     if (refusal.isEmpty() && NetworkSpecs.needsPools(spec)) {
       refusal = Features.require(draft, context, Feature.NETWORK_POOLS);
     }
@@ -101,17 +108,16 @@ public final class NetworkCommands {
       Optional<Subnet> held =
           NetworkSpecs.subnet(other.ipamOptions()).or(() -> NetworkSpecs.claimed(other.spec()));
       if (asked.isPresent() && held.isPresent() && held.get().overlaps(asked.get())) {
-        return Optional.of(
-            new Rejection.ByEngine(
-                Rejection.EngineKind.FORBIDDEN,
-                "Pool overlaps with other one on this address space: network "
-                    + other.name()
-                    + " has "
-                    + held.get()
-                    + span));
+        return Optional.of(overlap("network " + other.name() + " has " + held.get() + span));
       }
     }
     return Optional.empty();
+  }
+
+  private static Rejection overlap(String holder) {
+    return new Rejection.ByEngine(
+        Rejection.EngineKind.FORBIDDEN,
+        "Pool overlaps with other one on this address space: " + holder);
   }
 
   private static Optional<Rejection> vxlanIdTaken(List<Network> others, NetworkSpec spec) {

@@ -55,20 +55,14 @@ final class NetworkSpecs {
     SpecFaults.refuse(SpecValidator.network(spec));
     checkOptions(spec);
     // Each engine makes a network of these drivers by itself, and has its own rules for it.
-    if (!HOST_DRIVERS.contains(name(spec.driverConfiguration(), OverlayLabels.DRIVER))) {
+    if (!hasHostDriver(spec)) {
       checkOverlay(spec);
     }
   }
 
   private static void checkOverlay(NetworkSpec spec) {
     checkDrivers(spec);
-    List<IpamConfig> pools = pools(spec.ipamOptions());
-    require(
-        !spec.ipv6Enabled().orElse(false)
-            && pools.stream().noneMatch(pool -> pool.subnet().orElse("").contains(":")),
-        "overlay networks do not support IPv6 in this version of Waggle: leave out --ipv6"
-            + " and IPv6 subnets");
-    PoolSpecs.check(new OverlayPools(pools));
+    PoolSpecs.check(OverlayPools.of(spec.ipamOptions()));
   }
 
   private static void checkDrivers(NetworkSpec spec) {
@@ -135,7 +129,7 @@ final class NetworkSpecs {
    * The addresses that no other network can have. Of a host's driver only the first subnet counts.
    */
   static Optional<Subnet> claimed(NetworkSpec spec) {
-    return HOST_DRIVERS.contains(name(spec.driverConfiguration(), OverlayLabels.DRIVER))
+    return hasHostDriver(spec)
         ? pools(spec.ipamOptions()).stream()
             .findFirst()
             .flatMap(IpamConfig::subnet)
@@ -150,9 +144,13 @@ final class NetworkSpecs {
   /** Whether an older manager would hand out its addresses wrongly. */
   static boolean needsPools(NetworkSpec spec) {
     OverlayPools pools = OverlayPools.of(spec.ipamOptions());
-    return HOST_DRIVERS.contains(name(spec.driverConfiguration(), OverlayLabels.DRIVER))
+    return hasHostDriver(spec)
         ? pools.configs().stream().anyMatch(pool -> pool.auxiliaryAddresses().isPresent())
-        : !pools.isPlain();
+        : !pools.isPlain() || spec.asksForIpv6();
+  }
+
+  static boolean hasHostDriver(NetworkSpec spec) {
+    return HOST_DRIVERS.contains(name(spec.driverConfiguration(), OverlayLabels.DRIVER));
   }
 
   static Optional<String> vxlanId(Optional<Driver> driver) {

@@ -78,7 +78,10 @@ class NetworkCommandsTest {
     "10.9.0.0/24,, 10.9.0.0, not a host address",
     "10.9.0.0/24,, 10.9.0.255, not a host address",
     "127.1.0.0/24,,, reserved",
-    "fd00::/64,,, do not support IPv6"
+    "fe80::/64,,, reserved",
+    "fd00::/8,,, too large",
+    "fd00::/120,,, a /112 or larger",
+    "fd00::/64,, fd00::, not a host address"
   })
   void bad_pools_are_refused(String subnet, String range, String gateway, String words) {
     IpamConfig pool =
@@ -107,8 +110,6 @@ class NetworkCommandsTest {
   @Test
   void what_no_node_can_carry_is_refused() {
 
-    assertThat(refusal(overlay("a").withIpv6Enabled(Optional.of(true))))
-        .contains("do not support IPv6");
     assertThat(refusal(ofDriver("weave"))).isEqualTo("plugin \"weave\" not found");
     assertThat(refusal(withOptions("a", Map.of("k", "v".repeat(5_000)))))
         .contains("4096 characters");

@@ -26,4 +26,8 @@ public record IpamConfig(
   public Map<String, String> auxiliaryOrEmpty() {
     return auxiliaryAddresses.orElse(Map.of());
   }
+
+  public boolean isIpv6() {
+    return subnet.filter(cidr -> cidr.contains(":")).isPresent();
+  }
 }

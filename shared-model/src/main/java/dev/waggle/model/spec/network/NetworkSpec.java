@@ -4,6 +4,7 @@ import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Driver;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -44,5 +45,12 @@ public record NetworkSpec(
 
   public boolean isInternal() {
     return internal.orElse(false);
+  }
+
+  /** A subnet is enough: {@code docker stack deploy} cannot send the flag. */
+  public boolean asksForIpv6() {
+    return ipv6Enabled.orElse(false)
+        || ipamOptions.flatMap(IpamOptions::configs).orElse(List.of()).stream()
+            .anyMatch(IpamConfig::isIpv6);
   }
 }

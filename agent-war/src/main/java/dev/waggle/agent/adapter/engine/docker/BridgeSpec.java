@@ -9,6 +9,7 @@ import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.node.PoolsLabel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,17 +47,39 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
   Map<String, Object> settings() {
     Map<String, String> pool =
         Map.of("Subnet", row.subnet(), "Gateway", row.gateway(), "IPRange", range());
+    List<Map<String, String>> pools = new ArrayList<>(List.of(pool));
+    // The engine hands out the lowest free address of both ranges, so they go with each other.
+    row.ipv6()
+        .ifPresent(
+            ipv6 ->
+                pools.add(
+                    Map.of(
+                        "Subnet",
+                        ipv6.subnet(),
+                        "Gateway",
+                        ipv6.gateway(),
+                        "IPRange",
+                        ipv6.addresses(Subnet.of(range())))));
     return Map.of(
-        "Driver", "bridge",
-        "Internal", row.internal(),
-        "IPAM", Map.of("Driver", "default", "Config", List.of(pool)),
-        "Options", options(),
-        "Labels", labels());
+        "Driver",
+        "bridge",
+        "EnableIPv6",
+        row.ipv6().isPresent(),
+        "Internal",
+        row.internal(),
+        "IPAM",
+        Map.of("Driver", "default", "Config", pools),
+        "Options",
+        options(),
+        "Labels",
+        labels());
   }
 
   /** Whether tasks can join it, though it may be out of date in other ways. */
   boolean isUsable(EngineNetwork network) {
-    return network.subnet().equals(row.subnet()) && network.gateway().equals(row.gateway());
+    return network.subnet().equals(row.subnet())
+        && network.gateway().equals(row.gateway())
+        && network.ipv6().equals(row.ipv6());
   }
 
   boolean isMetBy(EngineNetwork network) {
@@ -124,6 +147,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     }
     if (unprotected) {
       options.put(GATEWAY_MODE, UNPROTECTED);
+      row.ipv6().ifPresent(any -> options.put(BRIDGE + "gateway_mode_ipv6", UNPROTECTED));
     }
     if (form == NetworkForm.LOCAL && row.ingress()) {
       // Else all tasks that publish a port would reach each other.

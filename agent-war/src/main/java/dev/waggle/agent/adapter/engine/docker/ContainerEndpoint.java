@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ record ContainerEndpoint(
     String network,
     String networkId,
     Optional<String> address,
+    Optional<Ipv6Pool> ipv6,
     boolean ingress,
     List<String> aliases,
     Map<String, String> driverOptions) {
@@ -55,7 +57,9 @@ record ContainerEndpoint(
   Map<String, Object> settings() {
     Map<String, Object> settings = new TreeMap<>();
     if (address.isPresent()) {
-      settings.put("IPAMConfig", Map.of("IPv4Address", address.get()));
+      Map<String, String> ipam = new TreeMap<>(Map.of("IPv4Address", address.get()));
+      ipv6.ifPresent(pool -> ipam.put("IPv6Address", pool.address(address.get())));
+      settings.put("IPAMConfig", ipam);
       // Engines before 28 choose this one by themselves; later ones choose at random.
       settings.put("MacAddress", Ipv4.mac(address.get()));
     }

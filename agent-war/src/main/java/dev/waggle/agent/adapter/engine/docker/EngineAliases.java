@@ -98,6 +98,7 @@ final class EngineAliases implements TaskAliases {
             network.name(),
             network.id(),
             Optional.of(step.ip()),
+            network.ipv6(),
             step.network().ingress(),
             step.aliases(),
             options));

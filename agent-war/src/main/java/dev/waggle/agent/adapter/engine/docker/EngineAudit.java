@@ -7,10 +7,12 @@ import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -40,7 +42,16 @@ final class EngineAudit {
     }
     Map<String, Map<NetworkId, Audit.Endpoint>> running = new HashMap<>();
     List<Audit.Proxied> proxied = new ArrayList<>();
+    List<String> unpaired = new ArrayList<>();
+    Map<NetworkId, Ipv6Pool> ipv6 = new HashMap<>();
+    site.table().networks().forEach(row -> row.ipv6().ifPresent(pool -> ipv6.put(row.id(), pool)));
     for (JsonNode listed : questions.runningContainers()) {
+      for (Map.Entry<String, JsonNode> held : ContainerEndpoint.allOf(listed).properties()) {
+        Optional.ofNullable(overlays.get(held.getKey()))
+            .map(ipv6::get)
+            .flatMap(pool -> unpaired(held.getValue(), pool))
+            .ifPresent(unpaired::add);
+      }
       Map<NetworkId, Audit.Endpoint> endpoints = endpoints(listed, overlays);
       ContainerName.taskOf(listed)
           .filter(task -> owners.isOf(task, listed))
@@ -52,7 +63,18 @@ final class EngineAudit {
             .flatMap(network -> network.bridge().stream())
             .filter(name -> DEVICE.matcher(name).matches() && !Devices.is(Devices.BRIDGES, name))
             .toList();
-    return Audit.ofTasks(site.table(), running).with(proxied, bridges);
+    return Audit.ofTasks(site.table(), running).with(proxied, bridges).and(unpaired);
+  }
+
+  /** A request to the engine's own socket can name any two addresses. */
+  private static Optional<String> unpaired(JsonNode endpoint, Ipv6Pool pool) {
+    String ip = endpoint.path("IPAddress").asText("");
+    String held = endpoint.path("GlobalIPv6Address").asText("");
+    return held.isEmpty() || Ipv4.parse(ip).isEmpty() || held.equals(pool.address(ip))
+        ? Optional.empty()
+        : Optional.of(
+            "the container at %s has %s in place of %s, so other machines do not reach it by IPv6: recreate it through the node's socket"
+                .formatted(ip, held, pool.address(ip)));
   }
 
   private static List<Audit.Proxied> hostPorts(JsonNode listed, String ip) {

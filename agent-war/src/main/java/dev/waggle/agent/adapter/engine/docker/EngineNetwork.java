@@ -2,8 +2,11 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.StandInNames;
+import dev.waggle.node.PoolsLabel;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,6 +74,10 @@ record EngineNetwork(JsonNode listed) {
   /** The addresses that the engine hands out by itself. */
   String range() {
     return pool("IPRange");
+  }
+
+  Optional<Ipv6Pool> ipv6() {
+    return PoolsLabel.read(label(PoolsLabel.NAME)).flatMap(OverlayPools::ipv6);
   }
 
   private String pool(String field) {

@@ -10,6 +10,8 @@ import dev.waggle.agent.core.content.FilePlaces;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -132,7 +134,7 @@ final class TaskDns {
                 .orElse(container.substring(0, Math.min(SHORT_ID, container.length()))),
             task.task().attachmentsOrEmpty().stream()
                 .filter(TaskDns::isOwnNetwork)
-                .flatMap(on -> on.addresses().stream().map(Ipv4::withoutLength))
+                .flatMap(TaskDns::addresses)
                 .toList(),
             spec(task).hosts().orElse(List.of()),
             this::hostGateways);
@@ -211,6 +213,13 @@ final class TaskDns {
                     bridge.subnet(),
                     on.network().spec().isInternal(),
                     on.network().spec().isIngress()));
+  }
+
+  private static Stream<String> addresses(NetworkAttachment on) {
+    Optional<Ipv6Pool> ipv6 = OverlayPools.of(on.network().ipamOptions()).ipv6();
+    return on.addresses().stream()
+        .map(Ipv4::withoutLength)
+        .flatMap(ip -> Stream.concat(Stream.of(ip), ipv6.map(pool -> pool.address(ip)).stream()));
   }
 
   private static boolean isOwnNetwork(NetworkAttachment on) {

@@ -159,6 +159,7 @@ final class TaskNetworks {
               network.name(),
               network.id(),
               address(attachment),
+              network.ipv6(),
               attachment.network().spec().isIngress(),
               named && hasNames(attachment.network())
                   ? ServiceAliases.of(task.serviceName(), attachment.aliases().orElse(List.of()))

@@ -6,6 +6,7 @@ import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.network.IpamOptions;
@@ -48,14 +49,23 @@ final class ProcessNetworks {
   /** What {@code attach.sh} is told of the networks of a task that has some. */
   static List<String> arguments(AssignedTask task) {
     List<NetworkAttachment> overlays = overlays(task);
-    List<String> words = new ArrayList<>(List.of(gateway(overlays.get(0)), router(overlays)));
+    List<String> words =
+        new ArrayList<>(
+            List.of(
+                gateway(overlays.get(0)), (router(overlays) + " " + ipv6Router(overlays)).strip()));
     for (int i = 0; i < overlays.size(); i++) {
-      String address = Ipv4.withoutLength(overlays.get(i).addresses().get(0));
+      String cidr = overlays.get(i).addresses().get(0);
+      String address = Ipv4.withoutLength(cidr);
       OverlayPools pools = OverlayPools.of(overlays.get(i).network().ipamOptions());
       words.add(Devices.bridge(overlays.get(i).network().id()));
       words.add(linksOf(task.id()) + Integer.toString(i, Character.MAX_RADIX));
       words.add(Ipv4.mac(address));
-      words.add(address + "/" + pools.span().orElseThrow().length());
+      words.add(
+          pools.span().map(span -> address + "/" + span.length()).orElse(cidr)
+              + pools
+                  .ipv6()
+                  .map(pool -> " " + pool.address(address) + "/" + pool.prefix().length())
+                  .orElse(""));
     }
     words.add("--");
     return words;
@@ -66,6 +76,15 @@ final class ProcessNetworks {
         .filter(overlay -> !overlay.network().spec().isInternal())
         .findFirst()
         .map(ProcessNetworks::gateway)
+        .orElse("");
+  }
+
+  private static String ipv6Router(List<NetworkAttachment> overlays) {
+    return overlays.stream()
+        .filter(overlay -> !overlay.network().spec().isInternal())
+        .flatMap(overlay -> OverlayPools.of(overlay.network().ipamOptions()).ipv6().stream())
+        .findFirst()
+        .map(Ipv6Pool::gateway)
         .orElse("");
   }
 

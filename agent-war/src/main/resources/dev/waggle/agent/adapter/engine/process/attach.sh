@@ -3,6 +3,7 @@
 #
 #   attach.sh DIR NAMESERVER ROUTER [BRIDGE LINK MAC ADDRESS]... -- LAUNCH ARGUMENT...
 #
+# ROUTER and ADDRESS may have a second word for IPv6.
 # ROUTER is empty for a task without a way out. The namespace has no name, so the kernel removes it
 # after the task's last process, whatever has become of the agent. If a step fails, DIR/started/error
 # says why.
@@ -28,12 +29,13 @@ while [ "$1" != -- ]; do
   host_ip link add "$2" mtu "$mtu" type veth peer name "eth$n" address "$3" mtu "$mtu" netns $$
   host_ip link set "$2" alias "$1" master "$1" up
   host_ip link set "$2" type bridge_slave hairpin on
-  ip address add "$4" dev "eth$n"
+  ip address add "${4% *}" dev "eth$n"
+  [ "$4" = "${4#* }" ] || ip address add "${4#* }" dev "eth$n" nodad
   ip link set "eth$n" up
   n=$((n + 1))
   shift 4
 done
-[ -z "$router" ] || ip route add default via "$router"
+for via in $router; do ip route add default via "$via"; done
 
 # As in a container: every user may listen on port 80.
 echo 0 >/proc/sys/net/ipv4/ip_unprivileged_port_start

@@ -10,7 +10,9 @@ import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.OverlayPools;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Attached;
 import java.time.Duration;
@@ -47,17 +49,28 @@ final class Attachment {
    * @param ip empty if the engine is to choose
    */
   record Place(ListedNetwork standIn, Optional<String> ip) {
+    Optional<String> ipv6() {
+      return standIn
+          .pools()
+          .flatMap(OverlayPools::ipv6)
+          .flatMap(pool -> ip.filter(text -> Ipv4.parse(text).isPresent()).map(pool::address));
+    }
+
     /** The settings of an endpoint, for the stand-in and with the address. */
     Map<String, @Nullable Object> settings(@Nullable Object endpoint) {
       Map<String, @Nullable Object> settings = JsonTree.object(endpoint);
       settings.remove("NetworkID");
       ip.ifPresent(
           address -> {
-            if (addressOf(settings).isEmpty()) {
+            if (addressOf(settings).isEmpty() && PairedAddress.of(settings).isEmpty()) {
               ChosenAddress.mark(settings, address);
             }
             Map<String, @Nullable Object> ipam = JsonTree.object(settings.get("IPAMConfig"));
             ipam.put("IPv4Address", address);
+            if (ChosenAddress.isMarked(settings)) {
+              ipam.remove(PairedAddress.FIELD);
+            }
+            ipv6().ifPresent(paired -> ipam.put(PairedAddress.FIELD, paired));
             settings.put("IPAMConfig", ipam);
           });
       return settings;
@@ -83,12 +96,15 @@ final class Attachment {
    * Empty if the reference is the engine's business. Fails with {@link Refusal} if the container
    * may not join.
    */
-  CompletableFuture<Optional<Place>> admit(String reference, Optional<String> ip, Step step) {
+  CompletableFuture<Optional<Place>> admit(String reference, @Nullable Object endpoint, Step step) {
     return find(reference)
         .thenCompose(
             found ->
                 found
-                    .map(network -> join(network, ip, step).thenApply(Optional::of))
+                    .map(
+                        network ->
+                            join(network, PairedAddress.wanted(network.network(), endpoint), step)
+                                .thenApply(Optional::of))
                     .orElseGet(() -> completedFuture(Optional.empty())));
   }
 

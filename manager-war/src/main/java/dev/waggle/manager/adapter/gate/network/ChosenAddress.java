@@ -38,6 +38,7 @@ final class ChosenAddress {
     Map<String, @Nullable Object> settings = JsonTree.object(endpoint);
     Map<String, @Nullable Object> ipam = JsonTree.object(settings.get("IPAMConfig"));
     ipam.remove("IPv4Address");
+    ipam.remove(PairedAddress.FIELD);
     settings.put("IPAMConfig", ipam.isEmpty() ? null : ipam);
     unmark(settings);
     return settings;

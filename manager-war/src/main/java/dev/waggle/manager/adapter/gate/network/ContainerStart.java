@@ -161,7 +161,11 @@ public final class ContainerStart implements Handler {
     String noted = JsonTree.text(container.endpoints().get(name), "NetworkID");
     Map<String, @Nullable Object> settings = container.settingsOn(name);
     boolean keepsAddress = place.ip().equals(Attachment.addressOf(settings));
-    boolean fits = keepsAddress && (noted.isEmpty() || noted.equals(place.standIn().id()));
+    // A recreated network may have another IPv6 subnet, or none.
+    boolean paired =
+        place.ipv6().orElse("").equals(PairedAddress.of(settings)) || !place.standIn().isOverlay();
+    boolean fits =
+        keepsAddress && paired && (noted.isEmpty() || noted.equals(place.standIn().id()));
     return fits
         ? completedFuture(place)
         : container

@@ -122,7 +122,7 @@ record ListedNetwork(Object json) {
         "swarm",
         swarmDriver(),
         Optional.of(is("EnableIPv4")).filter(on -> on),
-        false,
+        is("EnableIPv6"),
         new NetworkIpam(
             Optional.of("default"),
             Optional.empty(),

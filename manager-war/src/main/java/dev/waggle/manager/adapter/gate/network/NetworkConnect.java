@@ -51,7 +51,7 @@ public final class NetworkConnect implements Handler {
           409, attached.get().name() + " is already attached to network " + found.network().name());
     }
     Optional<String> ip =
-        Attachment.addressOf(body.get(ENDPOINT))
+        PairedAddress.wanted(found.network(), body.get(ENDPOINT))
             .or(() -> attached.flatMap(shown -> Attachment.addressOf(shown.settingsOn(network))));
     return attachment
         .join(found, ip, runs ? Step.CONNECT : Step.CREATE)

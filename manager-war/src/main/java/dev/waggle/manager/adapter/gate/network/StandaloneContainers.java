@@ -45,9 +45,10 @@ public record StandaloneContainers(Handler creation) implements Handler {
     Map<String, Place> places = new LinkedHashMap<>();
     CompletableFuture<?> last = completedFuture(places);
     for (String reference : named) {
-      Optional<String> ip = Attachment.addressOf(endpoints.get(reference));
+
       last =
-          last.thenCompose(before -> attachment.admit(reference, ip, Step.CREATE))
+          last.thenCompose(
+                  before -> attachment.admit(reference, endpoints.get(reference), Step.CREATE))
               .thenAccept(place -> place.ifPresent(found -> places.put(reference, found)));
     }
     return attachment.ending(

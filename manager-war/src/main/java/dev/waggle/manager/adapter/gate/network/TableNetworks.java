@@ -97,6 +97,7 @@ record TableNetworks(NetworkTable table) {
             Extra.NONE);
     return shown
         .withCreated(told.created())
+        .withEnableIpv6(row.ipv6().isPresent())
         .withIpam(
             new NetworkIpam(
                 Optional.of("default"),

@@ -5,6 +5,7 @@ import static dev.waggle.testing.NetworkFixtures.on;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
@@ -13,6 +14,7 @@ import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.meta.Feature;
+import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.object.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -90,6 +92,8 @@ class NetworkPoolsTest {
   @ParameterizedTest
   @CsvSource({
     "10.9.0.0/24 10.9.0.0/25, overlap",
+    "10.9.0.0/24 fd00::/121, specify a /120",
+    "fd00::/64 fd01::/64, only one IPv6 subnet",
     "10.9.0.0/24 192.168.0.0/24, too far apart",
     "10.0.1.0/24 10.0.2.0/24, take all of 10.0.0.0/22"
   })
@@ -107,5 +111,38 @@ class NetworkPoolsTest {
                 node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(4)))));
     addressesOfTasks(1);
     assertThat(swarm.tasks("web").get(0).status().err().orElse("")).contains("upgrade it");
+  }
+
+  @Test
+  void the_flag_gives_each_network_a_subnet_of_its_own_and_tasks_show_ipv4_as_in_docker() {
+    create("a", "'EnableIPv6':true,", "");
+    create("b", "'EnableIPv6':true,", "");
+    Ipv6Pool pool = shown("a").ipam().pools().ipv6().orElseThrow();
+    assertThat(pool.subnet())
+        .matches("fd.*::/64")
+        .isNotEqualTo(shown("b").ipam().pools().ipv6().orElseThrow().subnet());
+    assertThat(pool.gateway()).endsWith("::1");
+    assertThat(addressesOfTasks(1)).containsExactly("10.0.1.3/24");
+    assertThatThrownBy(() -> create("c", "", subnets(pool.subnet().replace("/64", "/80"))))
+        .hasMessageContaining("network a has");
+  }
+
+  @Test
+  void what_is_reserved_in_ipv6_is_so_in_ipv4() {
+    create(
+        "a",
+        "'Options':{'com.docker.network.driver.mtu':'1280'},",
+        "{'Subnet':'FD00:0::/64','IPRange':'fd00::100/120','Gateway':'fd00::0103','AuxiliaryAddresses':{'a':'fd00::104'}},{'Subnet':'10.9.0.0/24'}");
+    assertThat(addressesOfTasks(1)).containsExactly("10.9.0.5/24");
+    swarm.beat();
+    NetworkRow row =
+        swarm.agent("n1").table.networks().stream()
+            .filter(one -> !one.ingress())
+            .findFirst()
+            .orElseThrow();
+    Ipv6Pool pool = row.ipv6().orElseThrow();
+    assertThat(List.of(pool.subnet(), pool.gateway(), pool.address("10.9.0.5")))
+        .containsExactly("fd00::/64", "fd00::103", "fd00::105");
+    assertThat(row.mtu()).isEqualTo(1_280);
   }
 }

@@ -1,0 +1,205 @@
+package dev.waggle.agent.adapter.mesh;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.agent.adapter.mesh.IpListings.Query;
+import dev.waggle.agent.core.mesh.Ipv6Routes;
+import dev.waggle.agent.core.mesh.MeshPlan;
+import dev.waggle.agent.core.mesh.RoutingRules;
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.os.Programs;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What networks with IPv6 need of the host beside nftables: settings, {@link Ipv6Routes} and rules
+ * of ip6tables. It runs no program on a host that has none. Confined to one thread.
+ */
+final class KernelIpv6 {
+  private static final Logger LOG = System.getLogger(KernelIpv6.class.getName());
+  private static final Path SETTINGS = Path.of("/proc/sys/net/ipv6/conf");
+
+  private final Iptables firewall = new Iptables("ip6tables");
+  private final boolean withoutEngine;
+
+  /** It exists while there is something to remove, also for the next JVM. */
+  private final Path inUse;
+
+  /** Empty while it is not known what the kernel holds. */
+  private Optional<Ipv6Routes> held = Optional.empty();
+
+  KernelIpv6(Path directory, boolean withoutEngine) {
+    this.inUse = directory.resolve("ipv6-networks");
+    this.withoutEngine = withoutEngine;
+  }
+
+  /**
+   * Call it before an engine creates a network with IPv6. That turns forwarding on, with which a
+   * host drops the routes of router advertisements unless its devices are told to keep them.
+   *
+   * @param notes lists those devices: after a boot the engine has turned it on before the node runs
+   */
+  static void keepAdvertisements(Path notes) {
+    List<String> devices = HostFiles.read(notes).lines().toList();
+    if (get("all", "forwarding").equals("0")) {
+      devices =
+          HostSurvey.devices().stream()
+              .filter(device -> !device.matches("lo|docker.*|br-[0-9a-f]{12}|veth.*|w[bxtp]-.*"))
+              .filter(device -> get(device, "forwarding").equals("0"))
+              .toList();
+      note(notes, devices);
+    }
+    devices.stream()
+        .filter(device -> get(device, "accept_ra").equals("1"))
+        .forEach(device -> set(device, "accept_ra", "2"));
+  }
+
+  /**
+   * Call it when the rules of nftables are in effect.
+   *
+   * @param repair whether to check that all is still there
+   * @return why not all of it is
+   */
+  Optional<String> keep(MeshPlan plan, boolean repair, IpListings ip) {
+    if (plan.dualStacks().isEmpty()) {
+      if (repair) {
+        remove();
+      }
+      return Optional.empty();
+    }
+    Optional<Ipv6Routes> known = held.filter(any -> !repair);
+    held = Optional.empty();
+    Ipv6Routes wanted = Ipv6Routes.of(plan);
+    List<String> steps = new ArrayList<>(known.isEmpty() ? prepare(plan, ip) : List.of());
+    steps.addAll(wanted.stepsFrom(known.orElseGet(KernelIpv6::find)));
+    Optional<String> fault = ip.change("ip -6", steps);
+    held = Optional.of(wanted).filter(all -> fault.isEmpty());
+    return fault;
+  }
+
+  void remove() {
+    held = Optional.empty();
+    if (Files.exists(inUse)) {
+      List<String> steps = new ArrayList<>(Ipv6Routes.NOTHING.stepsFrom(find()));
+      steps.addAll(rules().remove());
+      new IpListings().change("ip -6", steps); // it fails for a bridge that has just gone
+      firewall.remove();
+      HostFiles.delete(inUse);
+    }
+  }
+
+  /** Returns the steps that are left to {@code ip}. */
+  private List<String> prepare(MeshPlan plan, IpListings ip) {
+    if (!Files.exists(SETTINGS)) {
+      throw new NetworkFailure("this kernel has no IPv6: boot it without ipv6.disable=1");
+    }
+    HostFiles.replace(inUse, "");
+    boolean forwards = !get("all", "forwarding").equals("0");
+    firewall.change(
+        lines -> {
+          List<String> commands = new ArrayList<>(lines.keepIpv6(withoutEngine));
+          if (!forwards && lines.hasEngine()) {
+            commands.add("-P FORWARD DROP"); // as the engine does if it is the first to forward
+          }
+          return commands;
+        });
+    if (!forwards) {
+
+      set("all", "forwarding", "1");
+    }
+    NeighbourTable.raise(SETTINGS.resolveSibling("neigh/default"));
+    List<String> steps = new ArrayList<>(rules().keepIpv6());
+    Set<String> filtered =
+        ip.of(Query.BRIDGES)
+            .valueStream()
+            .filter(link -> link.at("/linkinfo/info_data/nf_call_ip6tables").asInt() == 1)
+            .map(link -> link.path("ifname").asText())
+            .collect(Collectors.toSet());
+    for (MeshPlan.DualStack network : plan.dualStacks()) {
+      set(network.bridge(), "accept_ra", "0");
+      set(network.bridge(), "disable_ipv6", "0");
+      if (!filtered.contains(network.bridge())) {
+        steps.add("link set " + network.bridge() + " type bridge nf_call_ip6tables 1");
+      }
+    }
+    Ipv6Routes.returnHop(plan).ifPresent(steps::add);
+    return steps;
+  }
+
+  /** A full disk must not stop the load balancers. */
+  private static void note(Path notes, List<String> devices) {
+    try {
+      HostFiles.replace(notes, String.join("\n", devices));
+    } catch (NetworkFailure e) {
+      LOG.log(Level.DEBUG, "{0}", e.text());
+    }
+  }
+
+  private static Ipv6Routes find() {
+    Set<String> addresses = new HashSet<>();
+    for (JsonNode link : list(Query.ADDRESSES)) {
+      String name = link.path("ifname").asText();
+      if (Devices.is(Devices.BRIDGES, name)) {
+        link.path("addr_info")
+            .forEach(
+                one ->
+                    addresses.add(
+                        one.path("local").asText()
+                            + "/"
+                            + one.path("prefixlen").asInt()
+                            + " dev "
+                            + name));
+      }
+    }
+    return new Ipv6Routes(
+        addresses,
+        list(Query.ROUTES)
+            .valueStream()
+            .filter(one -> RoutingRules.TABLES.contains(one.path("table").asText()))
+            .map(
+                one ->
+                    Ipv6Routes.route(
+                        one.path("dst").asText(),
+                        one.path("gateway").asText(),
+                        one.path("dev").asText(),
+                        one.path("table").asText()))
+            .collect(Collectors.toSet()));
+  }
+
+  private static RoutingRules rules() {
+    return KernelRoutes.rules(list(Query.RULES));
+  }
+
+  private static JsonNode list(Query query) {
+    return Programs.run(query.forIpv6()).json();
+  }
+
+  private static String get(String device, String setting) {
+    return HostFiles.read(SETTINGS.resolve(device).resolve(setting)).strip();
+  }
+
+  /** Not noted for {@code waggle clean}: the engine may come to rely on forwarding. */
+  private static void set(String device, String setting, String value) {
+    try {
+      if (!get(device, setting).equals(value)) {
+        Files.writeString(SETTINGS.resolve(device).resolve(setting), value);
+      }
+    } catch (IOException e) {
+      if (!get(device, setting).isEmpty()) { // else the device is gone
+        throw new NetworkFailure(
+            "cannot change the kernel's setting: sysctl net/ipv6/conf/%s/%s=%s"
+                .formatted(device, setting, value),
+            e);
+      }
+    }
+  }
+}

@@ -1,0 +1,109 @@
+package dev.waggle.agent.core.mesh;
+
+import static dev.waggle.agent.core.mesh.MeshRules.ANY_BRIDGE;
+import static dev.waggle.agent.core.mesh.MeshRules.quoted;
+
+import dev.waggle.agent.core.mesh.MeshPlan.DualStack;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
+import dev.waggle.model.spec.network.PortProtocol;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Published ports where ingress has IPv6: as with {@link PortRules}, the task sees its client. A
+ * client that would have to be hidden is left to the port's proxy, and arrives by IPv4.
+ */
+final class Ipv6PortRules {
+  private final MeshPlan plan;
+  private final RuleTable ip6;
+  private final Optional<String> longLived;
+  private final List<Ipv6Pool> ingress;
+
+  Ipv6PortRules(MeshPlan plan, RuleTable ip6, Optional<String> longLived) {
+    this.plan = plan;
+    this.ip6 = ip6;
+    this.longLived = longLived;
+    this.ingress = plan.ingresses().stream().flatMap(row -> row.ipv6().stream()).toList();
+  }
+
+  void write(RuleTable bridge) {
+    if (ingress.isEmpty()) {
+      return;
+    }
+    ports();
+    answersByUdp();
+    PortRules.askedMachines(plan, ip6, bridge);
+    PortRules.remember(
+        plan, ip6, longLived, MeshPlan.any(ingress.stream().map(Ipv6Pool::subnet).toList()));
+    // The client may be this machine, whose IPv6 addresses the asked one does not know. No route
+    // leads away from an own address, but a copy can be sent.
+    ip6.rules(
+        "steer",
+        "meta mark & 0xffff0000 == %s iifname @bridges fib daddr type local dup to %s drop"
+            .formatted(Marks.ASKED, Ipv6Routes.ASKED_MACHINE));
+  }
+
+  private void ports() {
+    BiConsumer<String, String> ports = ip6.map("ports", "type inet_proto . inet_service : verdict");
+    Balancer balancer = new Balancer(ip6, Balancer.PUBLISHED.forIpv6(), longLived);
+    boolean open = !plan.ipv6Ports().isEmpty() && ingress.size() == plan.ingresses().size();
+    for (MeshPlan.Published one : plan.published()) {
+      if (open && one.keepsClientAddress() && !one.backends().isEmpty()) {
+        ports.accept(one.port().key(), "goto " + one.port().chain());
+        balancer.add(
+            one.port().chain(),
+            one.port().key(),
+            one.backends(),
+            to -> onIngress(to.ip()).orElse("::") + " . " + to.port());
+      }
+    }
+    balancer.finish();
+    ip6.rules(
+        "pre",
+        "iifname != "
+            + ANY_BRIDGE
+            + " iifname != @engine ip6 saddr != fe80::/10 fib daddr type local meta l4proto . th dport vmap @ports");
+  }
+
+  /** A server of UDP answers from its address on the network of its default route. */
+  private void answersByUdp() {
+    BiConsumer<String, String> answers =
+        ip6.map("answers", "type ipv6_addr . inet_service : ipv6_addr");
+    for (DualStack network : plan.dualStacks()) {
+      if (network.row().ingress()) {
+        continue;
+      }
+      ip6.rules(
+          "first",
+          "iifname %s ip6 daddr != %s ip6 saddr set ip6 saddr . udp sport map @answers"
+              .formatted(quoted(network.bridge()), network.pool().subnet()));
+      for (MemberRow task : plan.own()) {
+        Optional<String> own = task.addressOn(network.row().id()).map(network.pool()::address);
+        Optional<String> asked =
+            own.flatMap(
+                any ->
+                    task.addresses().stream()
+                        .flatMap(at -> onIngress(at.ip()).stream())
+                        .findFirst());
+        for (MeshPort port : task.ports()) {
+          if (asked.isPresent()
+              && port.protocol() == PortProtocol.UDP
+              && MeshPlanner.isPort(port.target())) {
+            answers.accept(own.orElseThrow() + " . " + port.target(), asked.get());
+          }
+        }
+      }
+    }
+  }
+
+  private Optional<String> onIngress(String ipv4) {
+    return ingress.stream()
+        .filter(pool -> pool.span().contains(Ipv4.number(ipv4)))
+        .findFirst()
+        .map(pool -> pool.address(ipv4));
+  }
+}

@@ -1,0 +1,162 @@
+package dev.waggle.agent.core.mesh;
+
+import static dev.waggle.agent.core.mesh.MeshRules.ANY_BRIDGE;
+import static dev.waggle.agent.core.mesh.MeshRules.ANY_VXLAN;
+import static dev.waggle.agent.core.mesh.MeshRules.quoted;
+
+import dev.waggle.agent.core.mesh.MeshPlan.DualStack;
+import dev.waggle.agent.core.network.Audit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The IPv6 side of the networks that have one: the same load balancers and borders as on IPv4.
+ * Unlike there, gateways and virtual addresses are addresses of the bridge ({@link Ipv6Routes}).
+ */
+final class Ipv6Rules {
+  private static final String DISCOVERY =
+      "icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } ip6 hoplimit 255";
+
+  /** Not only the state "new": some of ICMPv6 is never tracked. */
+  private static final String UNASKED = "ct state != { established, related } ";
+
+  private final MeshPlan plan;
+  private final List<DualStack> networks;
+  private final RuleTable ip6;
+  private final Optional<String> longLived;
+
+  Ipv6Rules(MeshPlan plan, RuleTable ip6, Optional<String> longLived) {
+    this.plan = plan;
+    this.networks = plan.dualStacks();
+    this.ip6 = ip6;
+    this.longLived = longLived;
+  }
+
+  void write(RuleTable bridge, Audit audit) {
+    new HostRules(plan, ip6).steering();
+    virtuals();
+    ownMembers(bridge);
+    new Ipv6PortRules(plan, ip6, longLived).write(bridge);
+    input();
+    output(audit);
+    borders();
+  }
+
+  private void virtuals() {
+    BiConsumer<String, String> vips = ip6.map("vips", "type ifname . ipv6_addr : verdict");
+    Consumer<String> answered = ip6.set("answered", "type ipv6_addr");
+    Balancer balancer = new Balancer(ip6, Balancer.VIRTUAL.forIpv6(), longLived);
+    for (DualStack network : networks) {
+      for (MeshPlan.Virtual one : plan.virtualsOn(network.row().id())) {
+        String address = network.pool().address(one.ip());
+        answered.accept(address);
+        if (!one.targets().isEmpty()) {
+          String chain = "v-" + one.ip();
+          vips.accept(quoted(network.bridge()) + " . " + address, "goto " + chain);
+          balancer.add(chain, address, one.targets(), network.pool()::address);
+        }
+      }
+    }
+    balancer.finish();
+    ip6.rules("pre", "meta l4proto { tcp, udp, sctp } iifname . ip6 daddr vmap @vips");
+  }
+
+  private void ownMembers(RuleTable bridge) {
+    Consumer<String> self = ip6.set("self", "type ipv6_addr . ipv6_addr");
+    BiConsumer<String, String> gateway = ip6.map("gateway", "type ifname : ipv6_addr");
+    for (DualStack network : networks) {
+      gateway.accept(quoted(network.bridge()), network.pool().gateway());
+      plan.own().stream()
+          .flatMap(member -> member.addressOn(network.row().id()).stream())
+          .map(network.pool()::address)
+          .forEach(ip -> self.accept(ip + " . " + ip));
+    }
+    ip6.rules("post", "ct status dnat ip6 saddr . ip6 daddr @self " + HostRules.AS_GATEWAY);
+    // As on IPv4, the frame for a container that is not known yet is routed into its own bridge.
+    bridge.rules(
+        "pre",
+        "iifname " + ANY_VXLAN + " icmpv6 type nd-neighbor-advert accept",
+        "iifname %s ether type ip6 ether daddr set %s meta pkttype set host meta mark set %s"
+            .formatted(ANY_VXLAN, Machines.mac(plan.machines().here()), Marks.OVERLAY));
+  }
+
+  /** What reaches the host's own programs. */
+  private void input() {
+    for (DualStack network : networks) {
+      String device = quoted(network.bridge());
+      String subnet = network.pool().subnet();
+      ip6.rules(
+          "forged",
+          "iifname " + device + " ip6 saddr != " + subnet + " drop",
+          "iifname != " + device + " ip6 daddr " + subnet + " drop",
+          "ip6 daddr " + subnet + " icmpv6 type echo-request accept");
+    }
+    ip6.rules(
+        "nobody",
+        "iifname @bridges " + DISCOVERY + " accept",
+        UNASKED + "jump forged",
+        "ip6 daddr @answered meta l4proto tcp reject with tcp reset",
+        "ip6 daddr @answered reject",
+        "iifname @internal " + UNASKED + "drop");
+  }
+
+  /**
+   * The host opens only the connections of {@code docker-proxy} to a container with a host port.
+   */
+  private void output(Audit audit) {
+    Consumer<String> proxied = ip6.set("proxied", "type ipv6_addr . inet_proto . inet_service");
+    for (DualStack network : networks) {
+      audit.proxied().stream()
+          .filter(one -> network.row().has(one.ip()))
+          .forEach(
+              one ->
+                  proxied.accept(
+                      network.pool().address(one.ip())
+                          + " . "
+                          + one.protocol()
+                          + " . "
+                          + one.port()));
+    }
+    ip6.rules(
+        "steerout",
+        "ct direction original meta skuid 0 ip6 daddr . meta l4proto . th dport @proxied "
+            + Marks.set(Marks.HOST),
+        "ct direction original " + Marks.has(Marks.HOST) + " " + HostRules.ENTER);
+    ip6.rules(
+        "leave",
+        "oifname @bridges icmpv6 type nd-redirect drop",
+        "oifname @bridges ct state new ct status & dnat == 0 " + Marks.lacks(Marks.HOST) + " drop");
+  }
+
+  private void borders() {
+    Consumer<String> bridges = ip6.set("bridges", "type ifname");
+    Consumer<String> same = ip6.set("same", "type ifname . ifname");
+    Consumer<String> internal = ip6.set("internal", "type ifname");
+    for (DualStack network : networks) {
+      String device = quoted(network.bridge());
+      bridges.accept(device);
+      same.accept(device + " . " + device);
+      if (network.row().ingress()) {
+        ip6.rules(
+            "guard",
+            "oifname " + device + " " + DISCOVERY + " accept",
+            "oifname " + device + " ct state untracked drop");
+      } else if (network.row().internal()) {
+        internal.accept(device);
+      }
+    }
+    ip6.rules(
+        "guard",
+        "oifname @bridges ct state invalid drop",
+        "iifname . oifname @same accept",
+        // The host forwards IPv6 now, but not for the networks that have none.
+        "iifname " + ANY_BRIDGE + " iifname != @bridges drop",
+        "iifname @bridges ct state { invalid, untracked } drop",
+        "iifname @internal ct state new drop",
+        "oifname @bridges ct status dnat accept",
+        "oifname " + ANY_BRIDGE + " " + UNASKED + "drop");
+    ip6.rules("post", "iifname @bridges oifname != " + ANY_BRIDGE + " masquerade");
+  }
+}

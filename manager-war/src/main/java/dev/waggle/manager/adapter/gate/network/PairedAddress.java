@@ -1,0 +1,53 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.net.Ipv6Pool;
+import dev.waggle.model.net.OverlayLabels;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The IPv6 address of an endpoint on an overlay network, which goes with its IPv4 address. */
+final class PairedAddress {
+  static final String FIELD = "IPv6Address";
+
+  private PairedAddress() {}
+
+  /**
+   * The IPv4 address that the settings ask for, in either family.
+   *
+   * @throws Refusal if they ask for an IPv6 address that the container cannot have
+   */
+  static Optional<String> wanted(NetworkInspect network, @Nullable Object endpoint) {
+    Optional<String> ipv4 = Attachment.addressOf(endpoint);
+    String asked = of(endpoint);
+    Optional<Ipv6Pool> ipv6 =
+        network.ipam().pools().ipv6().filter(any -> network.driver().equals(OverlayLabels.DRIVER));
+    if (asked.isEmpty() || ipv6.isEmpty()) {
+      return ipv4;
+    }
+    Ipv6Pool pool = ipv6.get();
+    String paired =
+        pool.ipv4(asked)
+            .orElseThrow(
+                () ->
+                    refusal(
+                        network, "choose an IPv6 address within " + pool.addresses(pool.span())));
+    if (!ipv4.orElse(paired).equals(paired)) {
+      throw refusal(network, "%s goes with %s: leave out --ip or --ip6".formatted(asked, paired));
+    }
+    return Optional.of(paired);
+  }
+
+  /** Empty text if the settings ask for none. */
+  static String of(@Nullable Object endpoint) {
+    return JsonTree.text(endpoint, "IPAMConfig", FIELD);
+  }
+
+  private static Refusal refusal(NetworkInspect network, String why) {
+    return new Refusal(
+        400,
+        "invalid config for network " + network.name() + ": invalid endpoint settings:\n" + why);
+  }
+}
