@@ -43,7 +43,6 @@ record Refusals(Conversion stack) {
       \\w+ data must|file|
       label com|labels|
       ipam|ipam.config|each item needs a subnet such as 10.1.0.0/24, which holds its gateway and ip_range
-      template|template_driver|the content has a keyword or function that templates do not support
       """;
 
   void service(Value service, ServiceSpec spec) {

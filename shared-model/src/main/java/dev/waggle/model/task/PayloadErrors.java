@@ -26,6 +26,8 @@ public final class PayloadErrors {
           new Reason("can't evaluate field", "it names a field that does not exist"),
           new Reason("map has no entry", "it names a label that the service does not have"),
           new Reason("undefined variable", "it uses a variable that is not defined"),
+          new Reason(">: template \"", "it calls a template that is not defined"),
+          new Reason("nested too deeply", "it is nested too deeply"),
           new Reason(" not defined", "it calls a function that is not defined"),
           new Reason("unclosed action", "it has an action that is not closed"),
           new Reason("too much work", "it takes too much work: use fewer loops"),

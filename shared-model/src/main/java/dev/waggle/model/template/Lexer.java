@@ -3,50 +3,48 @@ package dev.waggle.model.template;
 import dev.waggle.model.template.Token.Kind;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Cuts a template into words, by the rules and with the complaints of Go's lexer. */
 final class Lexer {
   private static final Set<String> KEYWORDS =
       Set.of(
-          "block",
-          "break",
-          "continue",
-          "define",
-          "else",
-          "end",
-          "if",
-          "nil",
-          "range",
-          "template",
-          "with");
+          "block", "break", "continue", "define", "else", "end", "if", "range", "template", "with");
+
   private static final String OPEN = "{{";
   private static final String CLOSE = "}}";
 
+  private static final Pattern NUMBER =
+      Pattern.compile(
+          "[+-]?(?i:0x[\\da-f_]*(\\.[\\da-f_]*)?(p[+-]?[\\d_]*)?"
+              + "|0o[0-7_]*(\\.[0-7_]*)?|0b[01_]*(\\.[01_]*)?"
+              + "|[\\d_]*(\\.[\\d_]*)?(e[+-]?[\\d_]*)?)i?");
+
   private final String input;
+  private final Work work;
   private final List<Token> tokens = new ArrayList<>();
   private int at;
   private int parens;
   private boolean trimNext;
 
-  private Lexer(String input) {
+  private Lexer(String input, Work work) {
     this.input = input;
-  }
-
-  static Words cut(String input) {
-    Lexer lexer = new Lexer(input);
-    try {
-      lexer.all();
-      return new Words(lexer.tokens, Optional.empty());
-    } catch (TemplateException e) {
-      lexer.tokens.add(new Token(Kind.FAULT, "", Math.min(lexer.at, input.length())));
-      return new Words(lexer.tokens, Optional.of(e));
-    }
+    this.work = work;
   }
 
   /** The words as far as there are such; what is wrong before a fault is said before it. */
-  record Words(List<Token> tokens, Optional<TemplateException> fault) {}
+  static List<Token> cut(String input, Work work) {
+    work.step(input.length());
+    Lexer lexer = new Lexer(input, work);
+    try {
+      lexer.all();
+    } catch (IllegalArgumentException e) {
+      lexer.tokens.add(new Token(Kind.FAULT, String.valueOf(e.getMessage()), lexer.at));
+    }
+    return lexer.tokens;
+  }
 
   private void all() {
     while (true) {
@@ -58,7 +56,7 @@ final class Lexer {
       }
       at = open + OPEN.length();
       if (trimsBefore(open)) {
-        at++; // the space behind is skipped with the others
+        at += 2;
       }
       action(open);
     }
@@ -70,27 +68,23 @@ final class Lexer {
   }
 
   private void text(int end, boolean trimmed) {
-    String text = input.substring(at, end);
-    if (trimNext) {
-      text = text.replaceFirst("^[ \t\r\n]+", "");
+    work.step(0);
+    while (trimNext && isSpace(at)) {
+      at++;
     }
-    trimNext = false;
-    if (trimmed) {
-      text = text.replaceFirst("[ \t\r\n]+$", "");
+    int last = end;
+    while (trimmed && last > at && isSpace(last - 1)) {
+      last--;
     }
-    if (!text.isEmpty()) {
-      tokens.add(new Token(Kind.TEXT, text, at));
+    if (last > at) {
+      add(Kind.TEXT, last);
     }
     at = end;
   }
 
   private void action(int open) {
-    int afterSpace = at;
-    if (input.startsWith("-", open + 2) && at == open + 3) {
-      afterSpace = at + 1;
-    }
-    if (input.startsWith("/*", afterSpace)) {
-      comment(afterSpace);
+    if (input.startsWith("/*", at)) {
+      comment();
       return;
     }
     tokens.add(new Token(Kind.OPEN, OPEN, open));
@@ -100,20 +94,17 @@ final class Lexer {
     }
   }
 
-  private void comment(int begin) {
-    int end = input.indexOf("*/", begin);
+  private void comment() {
+    int end = input.indexOf("*/", at + 2);
     if (end < 0) {
       throw fault("unclosed comment");
     }
-    at = end + 2;
-    if (input.startsWith(" -" + CLOSE, at)) {
-      trimNext = true;
-      at += 2 + CLOSE.length();
-    } else if (input.startsWith(CLOSE, at)) {
-      at += CLOSE.length();
-    } else {
+    trimNext = isSpace(end + 2) && input.startsWith("-", end + 3);
+    end += trimNext ? 4 : 2;
+    if (!input.startsWith(CLOSE, end)) {
       throw fault("comment ends before closing delimiter");
     }
+    at = end + CLOSE.length();
   }
 
   /** Whether the action ends here; then it is behind us. */
@@ -126,8 +117,7 @@ final class Lexer {
       throw fault("unclosed left paren");
     }
     at += trims ? 2 : 0;
-    tokens.add(new Token(Kind.CLOSE, CLOSE, at));
-    at += CLOSE.length();
+    add(Kind.CLOSE, at + CLOSE.length());
     trimNext = trims;
     return true;
   }
@@ -140,15 +130,18 @@ final class Lexer {
     if (isSpace(at)) {
       space();
     } else if (c == '"') {
-      quoted();
+      quoted(Kind.STRING, "quoted string");
     } else if (c == '`') {
       raw();
     } else if (c == '\'') {
-      throw TemplateException.unsupported(line(at), "a character constant");
+      quoted(Kind.CHARACTER, "character constant");
     } else if (c == '$') {
+      requireTerminated(wordEnd(at + 1));
       add(Kind.VARIABLE, wordEnd(at + 1));
     } else if (input.startsWith(":=", at)) {
       add(Kind.OTHER, at + 2);
+    } else if (c == ':') {
+      throw fault("expected :=");
     } else if (c == '.' && !isDigit(at + 1)) {
       field();
     } else if (c == '.' || c == '+' || c == '-' || isDigit(at)) {
@@ -170,7 +163,7 @@ final class Lexer {
         };
     parens += c == '(' ? 1 : c == ')' ? -1 : 0;
     if (parens < 0) {
-      throw fault("unexpected right paren " + shown(at));
+      throw fault("unexpected right paren");
     }
     if (kind == Kind.OTHER && (c > '~' || c < ' ')) {
       throw fault("unrecognized character in action: " + shown(at));
@@ -186,18 +179,18 @@ final class Lexer {
     add(Kind.SPACE, end);
   }
 
-  private void quoted() {
+  private void quoted(Kind kind, String what) {
     int end = at + 1;
     while (true) {
       if (end >= input.length() || input.charAt(end) == '\n') {
-        throw fault("unterminated quoted string");
+        throw fault("unterminated " + what);
       }
-      if (input.charAt(end) == '"') {
+      if (input.charAt(end) == input.charAt(at)) {
         break;
       }
-      end += input.charAt(end) == '\\' ? 2 : 1;
+      end += input.charAt(end) == '\\' && !input.startsWith("\n", end + 1) ? 2 : 1;
     }
-    add(Kind.STRING, end + 1);
+    add(kind, end + 1);
   }
 
   private void raw() {
@@ -218,31 +211,37 @@ final class Lexer {
     int end = wordEnd(at);
     requireTerminated(end);
     String word = input.substring(at, end);
-    Kind kind = KEYWORDS.contains(word) ? Kind.KEYWORD : Kind.NAME;
-    add(word.equals("true") || word.equals("false") ? Kind.BOOL : kind, end);
+    Kind kind =
+        switch (word) {
+          case "true", "false" -> Kind.BOOL;
+          case "nil" -> Kind.NIL;
+          default -> KEYWORDS.contains(word) ? Kind.KEYWORD : Kind.NAME;
+        };
+    add(kind, end);
   }
 
   private void number() {
-    int begin = at + (input.charAt(at) == '+' || input.charAt(at) == '-' ? 1 : 0);
-    int end = digitsEnd(begin);
-    boolean whole = !input.startsWith(".", end);
-    end = whole ? end : digitsEnd(end + 1);
-    if (end == begin || isWord(end)) {
-      int shown = Math.min(input.length(), end + 1);
-      throw fault("bad number syntax: " + TemplatePart.quoted(input.substring(at, shown)));
-    }
-    if (!whole) {
-      throw TemplateException.unsupported(line(at), "a non-integer number");
+    int end = numberEnd(at);
+    if (input.startsWith("+", end) || input.startsWith("-", end)) {
+      end = numberEnd(end);
+      if (input.charAt(end - 1) != 'i') {
+        throw badNumber(end);
+      }
     }
     add(Kind.NUMBER, end);
   }
 
-  private int digitsEnd(int begin) {
-    int end = begin;
-    while (isDigit(end)) {
-      end++;
+  private int numberEnd(int begin) {
+    Matcher number = NUMBER.matcher(input).region(begin, input.length());
+    int end = number.lookingAt() ? number.end() : begin;
+    if (isWord(end)) {
+      throw badNumber(Utf8.after(input, end));
     }
     return end;
+  }
+
+  private IllegalArgumentException badNumber(int end) {
+    return fault("bad number syntax: " + Escapes.quoted(input.substring(at, end)));
   }
 
   private void requireTerminated(int end) {
@@ -259,14 +258,14 @@ final class Lexer {
   private int wordEnd(int begin) {
     int end = begin;
     while (isWord(end)) {
-      end++;
+      end = Utf8.after(input, end);
     }
     return end;
   }
 
   private boolean isWord(int index) {
     return index < input.length()
-        && (input.charAt(index) == '_' || Character.isLetterOrDigit(input.charAt(index)));
+        && (input.charAt(index) == '_' || Character.isLetterOrDigit(Utf8.runeAt(input, index)));
   }
 
   private boolean isDigit(int index) {
@@ -278,20 +277,17 @@ final class Lexer {
   }
 
   private void add(Kind kind, int end) {
+    work.step(0);
     tokens.add(new Token(kind, input.substring(at, end), at));
     at = end;
   }
 
   private String shown(int index) {
-    int c = input.codePointAt(index);
-    return "U+%04X '%s'".formatted(c, Character.toString(c));
+    int rune = Utf8.runeAt(input, index);
+    return Escapes.codePoint(rune == Utf8.INVALID ? 0xfffd : rune, 4, true);
   }
 
-  private TemplateException fault(String what) {
-    return TemplateException.invalid(line(at) + ": " + what);
-  }
-
-  private int line(int index) {
-    return Position.line(input, Math.min(index, input.length()));
+  private static IllegalArgumentException fault(String what) {
+    return new IllegalArgumentException(what);
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.model.template;
 
-import java.nio.charset.StandardCharsets;
 
 /** Where something is in a template, as Go says it. */
 final class Position {
@@ -14,7 +13,6 @@ final class Position {
   /** The line from 1, and the byte in it from 0. */
   static String of(String input, int index) {
     int begin = input.lastIndexOf('\n', index - 1) + 1;
-    int bytes = input.substring(begin, index).getBytes(StandardCharsets.UTF_8).length;
-    return line(input, index) + ":" + bytes;
+    return line(input, index) + ":" + (index - begin);
   }
 }

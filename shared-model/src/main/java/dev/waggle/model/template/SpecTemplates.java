@@ -19,7 +19,7 @@ public final class SpecTemplates {
   private static final String MOUNTS = "expanding mounts failed: ";
 
   private final TemplateScope scope;
-  private final Work work = new Work();
+  private final Work work = new Work(Work.MOST_STEPS);
 
   private SpecTemplates(TemplateScope scope) {
     this.scope = scope;
@@ -110,7 +110,7 @@ public final class SpecTemplates {
 
   private String text(String text, String failed) {
     try {
-      return Template.isNeeded(text) ? Template.of(text).expand(scope, work) : text;
+      return Template.expand(text, scope, work);
     } catch (TemplateException e) {
       throw e.behind(failed);
     }

@@ -1,58 +1,38 @@
 package dev.waggle.model.template;
 
-import java.util.List;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/**
- * A text with actions in double braces: the part of Go's text/template that swarm's users write,
- * with Go's words for what is wrong. Fields of the service, the node and the task, quoted text,
- * variables, if, with, range, pipelines and a few functions; what Go has besides is refused by
- * name, never passed over.
- */
+/** Go's text/template as a swarm has it. Each expansion may throw a {@link TemplateException}. */
 public final class Template {
   /** What Docker calls each of them in messages. */
   static final String NAME = "expansion";
 
-  private final String input;
-  private final List<TemplatePart> nodes;
+  private static final int MOST_NAME_STEPS = 5_000;
 
-  private Template(String input, List<TemplatePart> nodes) {
-    this.input = input;
-    this.nodes = nodes;
-  }
-
-  /**
-   * A template of a spec's field.
-   *
-   * @throws TemplateException if it is none
-   */
-  public static Template of(String text) {
-    return new Template(text, Parser.read(text, false));
-  }
-
-  /**
-   * A template in the bytes of a secret or config, which has functions that name others.
-   *
-   * @throws TemplateException if it is none
-   */
-  public static Template ofPayload(String text) {
-    return new Template(text, Parser.read(text, true));
-  }
+  private Template() {}
 
   /** Whether the text stands for something else than itself. */
   public static boolean isNeeded(String text) {
     return text.contains("{{");
   }
 
-  /**
-   * The text with all actions carried out.
-   *
-   * @throws TemplateException if one of them cannot be
-   */
-  public String expand(TemplateScope scope) {
-    return expand(scope, new Work());
+  /** Expands a host name with a lower limit of work, because the leader does so for each task. */
+  public static String expandName(String text, TemplateScope scope) {
+    return expand(text, scope, new Work(MOST_NAME_STEPS));
   }
 
-  String expand(TemplateScope scope, Work work) {
-    return new Evaluation(input, scope, work).of(nodes);
+  /** Expands a secret or config, which may have any encoding. */
+  public static byte[] expand(byte[] payload, TemplateScope scope) {
+    return expandBytes(new String(payload, ISO_8859_1), scope, new Work(Work.MOST_STEPS))
+        .getBytes(ISO_8859_1);
+  }
+
+  static String expand(String text, TemplateScope scope, Work work) {
+    return isNeeded(text) ? Utf8.text(expandBytes(Utf8.bytes(text), scope, work)) : text;
+  }
+
+  static String expandBytes(String input, TemplateScope scope, Work work) {
+    return new Evaluation(Parser.read(input, scope, work), work)
+        .of(new Frame(input, NAME, scope, work, scope.root()));
   }
 }

@@ -3,39 +3,33 @@ package dev.waggle.model.template;
 /** A template cannot be read or carried out. The message is that of Go's text/template. */
 public final class TemplateException extends RuntimeException {
   private static final long serialVersionUID = 1L;
-  private final boolean unsupported;
+  private static final String PREFIX = "template: " + Template.NAME + ":";
 
-  private TemplateException(String message, boolean unsupported) {
+  private final boolean limit;
+
+  private TemplateException(String message, boolean limit) {
     super(message);
-    this.unsupported = unsupported;
+    this.limit = limit;
   }
 
+  /**
+   * @param message a byte string that begins with the position
+   */
   static TemplateException invalid(String message) {
-    return new TemplateException("template: " + Template.NAME + ":" + message, false);
+    return new TemplateException(PREFIX + Utf8.text(message), false);
   }
 
-  static TemplateException unsupported(int line, String what) {
-    return new TemplateException(
-        "template: "
-            + Template.NAME
-            + ":"
-            + line
-            + ": "
-            + what
-            + " is not supported in Waggle's templates. They support fields, quoted text,"
-            + " variables, if, with, range, comparisons and these functions: and, config, env,"
-            + " index, join, len, not, or, print, printf, println, secret, urlquery",
-        true);
+  static TemplateException limit(String message) {
+    return new TemplateException(PREFIX + " " + message, true);
   }
 
-  /** Whether Docker might take the template, and Waggle does not. */
-  public boolean isUnsupported() {
-    return unsupported;
+  boolean isLimit() {
+    return limit;
   }
 
   /** The same with words in front that say where. */
   TemplateException behind(String words) {
-    return new TemplateException(words + text(), unsupported);
+    return new TemplateException(words + text(), limit);
   }
 
   /** The message, never null. */

@@ -1,12 +1,20 @@
 package dev.waggle.model.template;
 
-import dev.waggle.model.validation.GoText;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.StringJoiner;
 
 /** A part of a template that was read. */
 sealed interface TemplatePart {
-  record Text(String text) implements TemplatePart {}
+  /** What an error can point to. */
+  sealed interface Located {
+    /** Where Go says that it is. */
+    int at();
+
+    String shown();
+  }
+
+  record Plain(String bytes) implements TemplatePart {}
 
   record Action(Pipeline pipeline) implements TemplatePart {}
 
@@ -20,47 +28,64 @@ sealed interface TemplatePart {
     CONTINUE
   }
 
-  /** The variables that take a pipeline's value, if any; they are new ones if it declares them. */
-  record Targets(List<String> names, boolean declares) {}
+  /** {@code template}, or the place of a {@code block}. */
+  record Include(String name, Optional<Pipeline> data, int at) implements TemplatePart, Located {
+    @Override
+    public String shown() {
+      return "{{template "
+          + Escapes.quoted(name)
+          + data.map(given -> " " + given.shown()).orElse("")
+          + "}}";
+    }
+  }
 
-  /** Commands, each given what the one before it gave. */
-  record Pipeline(Targets targets, List<Command> commands) {
+  /** The variables that take a pipeline's value, if any; they are new ones if it declares them. */
+  record Targets(List<String> names, boolean declares) {
     String shown() {
-      return commands.stream().map(Command::shown).collect(Collectors.joining(" | "));
+      return names.isEmpty() ? "" : String.join(", ", names) + (declares ? " := " : " = ");
+    }
+  }
+
+  /** What a command is made of. */
+  sealed interface Operand extends Located {
+    default String shownInside() {
+      return this instanceof Pipeline ? "(" + shown() + ")" : shown();
+    }
+  }
+
+  /** Commands, each given what the one before it gave. As an operand it is in parentheses. */
+  record Pipeline(Targets targets, List<Command> commands, int at) implements Operand {
+    @Override
+    public String shown() {
+      StringJoiner shown = new StringJoiner(" | ", targets.shown(), "");
+      for (Command command : commands) { // a stream would take much stack at each level
+        shown.add(command.shown());
+      }
+      return shown.toString();
     }
   }
 
   /** An operand, with arguments if it is a function. */
-  record Command(List<Operand> operands) {
-    String shown() {
-      return operands.stream().map(Operand::shown).collect(Collectors.joining(" "));
-    }
-
-    int at() {
-      return operands.get(0).at();
-    }
-  }
-
-  /** What a command is made of; {@code at} is where Go says that it is. */
-  sealed interface Operand {
-    int at();
-
-    String shown();
-  }
-
-  record Field(List<String> names, int at) implements Operand {
+  record Command(List<Operand> operands, int at) implements Located {
     @Override
     public String shown() {
-      return names.stream().map(name -> "." + name).collect(Collectors.joining());
+      StringJoiner shown = new StringJoiner(" ");
+      for (Operand operand : operands) {
+        shown.add(operand.shownInside());
+      }
+      return shown.toString();
     }
   }
 
-  record Variable(String name, List<String> names, int at) implements Operand {
+  /** Fields of the dot, of a variable, or of what a function or pipeline gives. */
+  record Fields(Operand owner, List<String> names, int at) implements Operand {
     @Override
     public String shown() {
-      return name + new Field(names, at).shown();
+      return (owner instanceof Dot ? "" : owner.shownInside()) + "." + String.join(".", names);
     }
   }
+
+  record Variable(String shown, int at) implements Operand {}
 
   record Dot(int at) implements Operand {
     @Override
@@ -69,37 +94,8 @@ sealed interface TemplatePart {
     }
   }
 
-  record Function(String name, int at) implements Operand {
-    @Override
-    public String shown() {
-      return name;
-    }
-  }
+  record FunctionName(String shown, int at) implements Operand {}
 
-  /** A constant, as it was written. */
-  record Constant(Value value, String written, int at) implements Operand {
-    @Override
-    public String shown() {
-      return written;
-    }
-
-    static Constant text(String text, String written, int at) {
-      return new Constant(new Value.Text(text), written, at);
-    }
-  }
-
-  record Group(Pipeline pipeline, List<String> names, int at) implements Operand {
-    @Override
-    public String shown() {
-      return "("
-          + pipeline.shown()
-          + ")"
-          + names.stream().map(name -> "." + name).collect(Collectors.joining());
-    }
-  }
-
-  /** For a message: text in quotes. */
-  static String quoted(String text) {
-    return GoText.quoted(text);
-  }
+  /** A constant; without a value if it overflows an int. */
+  record Constant(Optional<Value> value, String shown, int at) implements Operand {}
 }

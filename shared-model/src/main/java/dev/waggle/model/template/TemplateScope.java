@@ -1,10 +1,13 @@
 package dev.waggle.model.template;
 
 import dev.waggle.model.meta.Copies;
+import dev.waggle.model.template.Value.Labels;
+import dev.waggle.model.template.Value.Pointer;
+import dev.waggle.model.template.Value.Struct;
+import dev.waggle.model.template.Value.Text;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /**
  * What a template can name of its task.
@@ -15,8 +18,7 @@ public record TemplateScope(
     ServiceNames service,
     NodeNames node,
     TaskNames task,
-    Map<String, UnaryOperator<String>> functions) {
-  private static final List<String> PAYLOAD = List.of("config", "env", "secret");
+    Map<String, Function<String, byte[]>> functions) {
 
   /** {@code .Service}. */
   public record ServiceNames(String id, String name, Map<String, String> labels) {
@@ -37,60 +39,48 @@ public record TemplateScope(
 
   /** The same for the bytes of a secret or config, which may name others. */
   public TemplateScope withFunctions(
-      UnaryOperator<String> secret, UnaryOperator<String> config, UnaryOperator<String> env) {
+      Function<String, byte[]> secret,
+      Function<String, byte[]> config,
+      Function<String, byte[]> env) {
     return new TemplateScope(
         service, node, task, Map.of("secret", secret, "config", config, "env", env));
   }
 
-  /** Names of the functions that only bytes of secrets and configs can use. */
-  static List<String> payloadFunctions() {
-    return PAYLOAD;
-  }
-
-  /** Go's name of the type that this is. */
-  private String goType() {
-    return functions.isEmpty() ? "*template.Context" : "*template.PayloadContext";
-  }
-
-  Value.Struct root() {
-    return new Value.Struct(
-        goType(), Map.of("Service", serviceStruct(), "Node", nodeStruct(), "Task", taskStruct()));
+  Value root() {
+    Value context =
+        new Struct(
+            "template.Context",
+            List.of("Service", "Node", "Task"),
+            List.of(serviceStruct(), nodeStruct(), taskStruct()));
+    return new Pointer(
+        functions.isEmpty()
+            ? context
+            : new Struct("template.PayloadContext", List.of("Context"), List.of(context)));
   }
 
   private Value serviceStruct() {
-    return new Value.Struct(
+    return new Struct(
         "struct { ID string; Name string; Labels map[string]string }",
-        Map.of(
-            "ID", new Value.Text(service.id()),
-            "Name", new Value.Text(service.name()),
-            "Labels", new Value.Labels(service.labels())));
+        List.of("ID", "Name", "Labels"),
+        List.of(Text.of(service.id()), Text.of(service.name()), new Labels(service.labels())));
   }
 
   private Value nodeStruct() {
     Value platform =
-        new Value.Struct(
+        new Struct(
             "template.Platform",
-            Map.of(
-                "Architecture", new Value.Text(node.architecture()),
-                "OS", new Value.Text(node.os())));
-    return new Value.Struct(
+            List.of("Architecture", "OS"),
+            List.of(Text.of(node.architecture()), Text.of(node.os())));
+    return new Struct(
         "struct { ID string; Hostname string; Platform template.Platform }",
-        Map.of(
-            "ID", new Value.Text(node.id()),
-            "Hostname", new Value.Text(node.hostname()),
-            "Platform", platform));
+        List.of("ID", "Hostname", "Platform"),
+        List.of(Text.of(node.id()), Text.of(node.hostname()), platform));
   }
 
   private Value taskStruct() {
-    return new Value.Struct(
+    return new Struct(
         "struct { ID string; Name string; Slot string }",
-        Map.of(
-            "ID", new Value.Text(task.id()),
-            "Name", new Value.Text(task.name()),
-            "Slot", new Value.Text(task.slot())));
-  }
-
-  Optional<UnaryOperator<String>> function(String name) {
-    return Optional.ofNullable(functions.get(name));
+        List.of("ID", "Name", "Slot"),
+        List.of(Text.of(task.id()), Text.of(task.name()), Text.of(task.slot())));
   }
 }

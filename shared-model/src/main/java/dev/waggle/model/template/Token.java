@@ -1,6 +1,5 @@
 package dev.waggle.model.template;
 
-import dev.waggle.model.validation.GoText;
 
 /** A word of a template, as Go's lexer cuts it; {@code at} is where it begins. */
 record Token(Kind kind, String text, int at) {
@@ -14,6 +13,8 @@ record Token(Kind kind, String text, int at) {
     NAME,
     KEYWORD,
     BOOL,
+    NIL,
+    CHARACTER,
     NUMBER,
     STRING,
     VARIABLE,
@@ -21,7 +22,7 @@ record Token(Kind kind, String text, int at) {
     LEFT_PAREN,
     RIGHT_PAREN,
     OTHER,
-    /** What comes cannot be cut into words; the last one. */
+    /** What comes cannot be cut into words. It is the last one, and its text says why. */
     FAULT,
     END
   }
@@ -33,11 +34,11 @@ record Token(Kind kind, String text, int at) {
     if (kind == Kind.END) {
       return "EOF";
     }
-    if (kind == Kind.KEYWORD || kind == Kind.DOT) {
+    if (kind == Kind.KEYWORD || kind == Kind.DOT || kind == Kind.NIL) {
       return "<" + text + ">";
     }
     return text.length() > SHOWN
-        ? GoText.quoted(text.substring(0, SHOWN)) + "..."
-        : GoText.quoted(text);
+        ? Escapes.quoted(Utf8.firstRunes(text, SHOWN)) + "..."
+        : Escapes.quoted(text);
   }
 }

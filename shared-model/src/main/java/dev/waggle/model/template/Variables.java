@@ -1,48 +1,40 @@
 package dev.waggle.model.template;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 
-/** The variables that are in scope, the innermost last. */
+/** The variables that are in scope. */
 final class Variables {
-  private static final int MOST = 1_000;
+  /** In the order of their declaration. */
+  private final Deque<String> names = new ArrayDeque<>();
 
-  private final List<String> names = new ArrayList<>();
-  private final List<Value> values = new ArrayList<>();
+  /** For each name, the innermost first. */
+  private final Map<String, Deque<Value>> values = new HashMap<>();
 
   Variables(Value root) {
     declare("$", root);
   }
 
   void declare(String name, Value value) {
-    if (names.size() > MOST) {
-      throw TemplateException.invalid(" more than " + MOST + " variables");
-    }
-    names.add(name);
-    values.add(value);
+    names.addLast(name);
+    valuesOf(name).push(value);
   }
 
-  boolean has(String name) {
-    return names.contains(name);
+  Optional<Value> get(String name) {
+    return Optional.ofNullable(valuesOf(name).peek());
   }
 
-  Value get(String name) {
-    return values.get(indexOf(name));
-  }
-
+  /** Changes one that is in scope. */
   void set(String name, Value value) {
-    values.set(indexOf(name), value);
+    valuesOf(name).pop();
+    valuesOf(name).push(value);
   }
 
-  /**
-   * The parser takes a variable in {@code else} that only the other branch declares, as Go's does.
-   */
-  private int indexOf(String name) {
-    int index = names.lastIndexOf(name);
-    if (index < 0) {
-      throw TemplateException.invalid(" undefined variable: " + name);
-    }
-    return index;
+  private Deque<Value> valuesOf(String name) {
+    return values.computeIfAbsent(name, any -> new ArrayDeque<>(1));
   }
 
   /** What {@link #leave} takes to forget all that is declared from now on. */
@@ -51,7 +43,8 @@ final class Variables {
   }
 
   void leave(int entered) {
-    names.subList(entered, names.size()).clear();
-    values.subList(entered, values.size()).clear();
+    while (names.size() > entered) {
+      valuesOf(names.removeLast()).pop();
+    }
   }
 }

@@ -18,6 +18,7 @@ import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -117,7 +118,8 @@ final class ServiceConversion {
     return first(
         () ->
             when(
-                mount.kind().isEmpty(),
+                // An engine can mount an image, but Docker's swarm cannot.
+                mount.kind().filter(kind -> kind != MountType.IMAGE).isEmpty(),
                 () -> bad("invalid MountType: " + GoText.quoted(mount.type().orElse("")))),
         () ->
             when(

@@ -67,7 +67,6 @@ class ConverterNotesTest {
       /secrets: {a: {}} | secrets.a | exactly one
       /configs: {a: {content: a, name: "hunter2!"}} | a.name | invalid name
       /configs: {a: {content: a, name: c}, b: {content: b, name: c}} | configs.b | rename
-      /configs: {a: {content: "{{html 1}}", template_driver: golang}} | template_driver | function
       /networks: {default: {ipam: {config: [{subnet: hunter2}]}}} | ipam.config | subnet
       """)
   void a_mistake_is_one_error_with_its_line_and_without_its_value(

@@ -1,12 +1,19 @@
 package dev.waggle.model.template;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.model.template.TemplateScope.NodeNames;
 import dev.waggle.model.template.TemplateScope.ServiceNames;
 import dev.waggle.model.template.TemplateScope.TaskNames;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,13 +33,21 @@ class TemplateTest {
             if (!target.equals("pw")) {
               throw new IllegalArgumentException("secret target " + target + " not found");
             }
-            return "hunter2";
+            return bytes("hunter2");
           },
-          target -> "config of " + target,
-          name -> "value of " + name);
+          target -> bytes("config of " + target),
+          name -> bytes("value of " + name));
 
   private static String expanded(String text) {
-    return Template.of(text).expand(SCOPE);
+    return Template.expand(text, SCOPE, new Work(Work.MOST_STEPS));
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(ISO_8859_1);
+  }
+
+  private static String payload(String text) {
+    return new String(Template.expand(bytes(text), PAYLOAD), ISO_8859_1);
   }
 
   @ParameterizedTest
@@ -130,10 +145,7 @@ class TemplateTest {
         "{{.Task.Slot 1}}         # 1:7: executing \"expansion\" at <.Task.Slot>: Slot has arguments but cannot be invoked as function",
       })
   void what_is_wrong_is_said_in_gos_words(String text, String message) {
-    assertThatThrownBy(() -> expanded(text))
-        .isInstanceOfSatisfying(
-            TemplateException.class, e -> assertThat(e.isUnsupported()).isFalse())
-        .hasMessage("template: expansion:" + message);
+    assertThatThrownBy(() -> expanded(text)).hasMessage("template: expansion:" + message);
   }
 
   @Test
@@ -143,52 +155,92 @@ class TemplateTest {
     assertThatThrownBy(() -> expanded("a\n\n{{bogus}}")).hasMessageContaining("expansion:3: ");
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "{{define \"x\"}}a{{end}}",
-        "{{template \"x\"}}",
-        "{{html .Service.Name}}",
-        "{{'a'}}",
-        "{{nil}}",
-        "{{.}}",
-        "{{.Task}}",
-      })
-  void what_go_has_besides_is_refused_by_name_and_not_passed_over(String text) {
-    assertThatThrownBy(() -> expanded(text))
-        .isInstanceOfSatisfying(
-            TemplateException.class, e -> assertThat(e.isUnsupported()).isTrue())
-        .hasMessageContaining("is not supported in Waggle's templates");
+  @Test
+  void every_answer_is_the_one_recorded_from_docker() throws IOException {
+    TemplateScope scope =
+        new TemplateScope(
+            new ServiceNames("serviceid", "servicename", Map.of()),
+            new NodeNames("nodeid", "nodeHostname", "os", "architecture"),
+            new TaskNames("", "taskname", "1"),
+            Map.of());
+    List<String> lines;
+    try (InputStream in = TemplateTest.class.getResourceAsStream("recorded.txt")) {
+      lines =
+          new String(in.readAllBytes(), UTF_8)
+              .lines()
+              .dropWhile(line -> line.startsWith("#"))
+              .map(line -> line.replace('↵', '\n'))
+              .toList();
+    }
+    List<String> differences = new ArrayList<>();
+    for (int i = 0; i < lines.size(); i += 2) {
+      String answer;
+      try {
+        answer = "= " + Template.expand(lines.get(i), scope, new Work(Work.MOST_STEPS));
+      } catch (TemplateException e) {
+        answer = e.text().replaceFirst("template: expansion:", "! ");
+      }
+      if (!lines.get(i + 1).equals(answer + "¶")) {
+        differences.add(String.join("\n", lines.get(i), lines.get(i + 1), answer));
+      }
+    }
+    assertThat(lines).hasSizeGreaterThan(500);
+    assertThat(differences).isEmpty();
+  }
+
+  @Test
+  void a_payload_keeps_bytes_that_are_no_text() {
+    assertThat(payload("\377\0{{`\303`}}{{.Context.Task.Slot}}")).isEqualTo("\377\0\303" + "2");
+  }
+
+  @Test
+  void a_name_may_take_less_work() {
+    String costly = "{{range 9000}}{{end}}a";
+    assertThat(expanded(costly)).isEqualTo("a");
+    assertThatThrownBy(() -> Template.expandName(costly, SCOPE))
+        .hasMessageContaining("too much work");
   }
 
   @Test
   void bytes_of_secrets_and_configs_can_name_others() {
     String text = "{{secret \"pw\"}} {{config \"c\"}} {{env \"E\"}} {{.Service.Name}}";
-    assertThat(Template.ofPayload(text).expand(PAYLOAD))
-        .isEqualTo("hunter2 config of c value of E web");
-    assertThatThrownBy(() -> Template.ofPayload("{{secret \"no\"}}").expand(PAYLOAD))
+    assertThat(payload(text)).isEqualTo("hunter2 config of c value of E web");
+    assertThatThrownBy(() -> payload("{{secret \"no\"}}"))
         .hasMessage(
             "template: expansion:1:2: executing \"expansion\" at <secret \"no\">: error calling"
                 + " secret: secret target no not found");
-    assertThatThrownBy(() -> Template.ofPayload("{{.Bad}}").expand(PAYLOAD))
+    assertThatThrownBy(() -> payload("{{.Bad}}"))
         .hasMessageEndingWith("can't evaluate field Bad in type *template.PayloadContext");
   }
 
   @Test
   void a_template_that_nests_without_end_is_refused() {
-    String deep = "{{if true}}".repeat(10_000);
-    assertThatThrownBy(() -> expanded(deep)).isInstanceOf(TemplateException.class);
-    String parens = "{{" + "(".repeat(10_000);
-    assertThatThrownBy(() -> expanded(parens)).isInstanceOf(TemplateException.class);
+    for (String text :
+        List.of(
+            "{{if true}}".repeat(10_000),
+            "{{block `a` 1}}".repeat(10_000),
+            "{{" + "(".repeat(10_000),
+            "{{" + "(.Expand ".repeat(30) + "1" + ").A".repeat(30) + "}}",
+            "{{template `expansion`}}",
+            "{{$q := `{{$q := %q}}{{.Expand (printf $q $q)}}`}}{{.Expand (printf $q $q)}}")) {
+      FutureTask<String> result = new FutureTask<>(() -> expanded(text));
+      new Thread(null, result, "small stack", 384 << 10).start();
+      assertThatThrownBy(result::get).hasMessageContaining("nested too deeply");
+    }
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "{{range 999999999999}}{{end}}",
+        "{{range 99}}{{$x := printf `%.999999f` 0.1}}{{end}}",
+        "{{range 9999}}{{5e-324}}{{end}}",
+        "{{printf `%9999999v` .}}",
+        "{{block `a` printf `%30d` 1}}{{if .}}{{range 2}}{{template `a` slice $ 1}}{{end}}{{end}}{{end}}",
         "{{$x := `ab`}}{{range 99}}{{$x = print $x $x}}{{end}}"
       })
   void a_loop_takes_neither_all_time_nor_all_memory(String text) {
-    assertThatThrownBy(() -> expanded(text)).hasMessageContaining("too much work");
+    assertThatThrownBy(() -> expanded(text))
+        .hasMessageMatching(".*(too much work|result is longer).*");
   }
 }

@@ -3,7 +3,6 @@ package dev.waggle.model.validation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.Violation.Kind;
@@ -82,41 +81,15 @@ class SpecTemplatesTest {
         .isEqualTo("ContainerSpec: duplicate mount point: /1");
   }
 
-  @Test
-  void what_is_not_supported_is_refused_as_such() {
-    assertThat(fault("\"Env\":[\"X={{define `x`}}a{{end}}\"]"))
-        .hasValueSatisfying(
-            violation -> {
-              assertThat(violation.kind()).isEqualTo(Kind.INVALID_ARGUMENT);
-              assertThat(violation.text()).contains("{{define}} is not supported");
-            });
-  }
-
   private static String templated(String text) {
     String data = Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     return "{\"Name\":\"t\",\"Data\":\"" + data + "\",\"Templating\":{\"Name\":\"golang\"}}";
   }
 
   @Test
-  void bytes_are_checked_for_what_is_not_supported_only() {
+  void a_payload_is_checked_only_when_a_task_uses_it() {
     assertThat(
             SpecValidator.secret(EngineJson.api().fromJson(templated("{{ bad"), SecretSpec.class)))
-        .isEmpty();
-    assertThat(
-            SpecValidator.secret(
-                EngineJson.api().fromJson(templated("{{define `x`}}a{{end}}"), SecretSpec.class)))
-        .map(Violation::kind)
-        .contains(Kind.INVALID_ARGUMENT);
-    assertThat(
-            SpecValidator.config(
-                EngineJson.api().fromJson(templated("{{html 1}}"), ConfigSpec.class)))
-        .map(Violation::kind)
-        .contains(Kind.INVALID_ARGUMENT);
-    assertThat(
-            SpecValidator.config(
-                EngineJson.api()
-                    .fromJson(
-                        templated("{{html 1}}").replace("golang", "nosuch"), ConfigSpec.class)))
         .isEmpty();
   }
 
@@ -126,5 +99,12 @@ class SpecTemplatesTest {
     assertThat(fault("\"Env\":[" + loop + "]")).isEmpty();
     assertThat(fault("\"Env\":[" + loop + "," + loop + "]").orElseThrow().text())
         .contains("too much work");
+  }
+
+  @Test
+  void an_image_cannot_be_mounted_as_in_dockers_swarm() {
+    assertThat(fault("\"Mounts\":[{\"Type\":\"image\",\"Source\":\"a\",\"Target\":\"/m\"}]"))
+        .map(Violation::text)
+        .contains("invalid MountType: \"image\"");
   }
 }

@@ -17,8 +17,6 @@ import dev.waggle.model.template.SpecTemplates;
 import dev.waggle.model.template.Template;
 import dev.waggle.model.template.TemplateException;
 import dev.waggle.model.template.TemplateScope;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +25,6 @@ import java.util.Optional;
 /** What a task is given of all that its node has; a task sees only what its own spec names. */
 public final class TaskContent {
   private static final String GOLANG = "golang";
-  private static final String NO_TEXT = "its content is not valid UTF-8";
 
   private final AssignedTask assigned;
   private final ContainerSpec container;
@@ -137,32 +134,30 @@ public final class TaskContent {
       throw ContentFault.fatal(prefix + ": unrecognized template type");
     }
     try {
-      String expanded = Template.ofPayload(text(plain)).expand(payloadScope());
-      return Payload.of(expanded.getBytes(StandardCharsets.UTF_8));
+      return Payload.owning(Template.expand(plain.bytes(), payloadScope()));
     } catch (TemplateException e) {
       throw ContentFault.fatal(PayloadErrors.withoutContent(prefix + ": " + e.text()));
-    } catch (CharacterCodingException e) {
-      throw ContentFault.fatal(prefix + ": " + NO_TEXT);
     }
   }
 
-  private static String text(Payload bytes) throws CharacterCodingException {
-    return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes.bytes())).toString();
-  }
-
   private TemplateScope payloadScope() {
+    // Expanded once: a loop may ask for variables many times.
+    ContainerSpec given = expanded().task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
     return TaskScope.of(assigned, supply)
-        .withFunctions(this::secretAt, this::configAt, this::variable);
+        .withFunctions(
+            this::secretAt,
+            this::configAt,
+            name -> variable(given, name).getBytes(StandardCharsets.UTF_8));
   }
 
   /** The bytes themselves, also of a templated one: nothing is expanded twice. */
-  private String secretAt(String target) {
+  private byte[] secretAt(String target) {
     return target(true, target)
         .map(reference -> named(storedSecret(reference.id()).spec().data()))
         .orElseThrow(() -> new IllegalArgumentException("secret target " + target + " not found"));
   }
 
-  private String configAt(String target) {
+  private byte[] configAt(String target) {
     return target(false, target)
         .map(reference -> named(storedConfig(reference.id()).spec().data()))
         .orElseThrow(() -> new IllegalArgumentException("config target " + target + " not found"));
@@ -175,17 +170,12 @@ public final class TaskContent {
         .findFirst();
   }
 
-  private static String named(Optional<Payload> data) {
-    try {
-      return data.isPresent() ? text(data.get()) : "";
-    } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException(NO_TEXT, e);
-    }
+  private static byte[] named(Optional<Payload> data) {
+    return data.map(Payload::bytes).orElseGet(() -> new byte[0]);
   }
 
   /** As the container gets it; one that is not set is empty. */
-  private String variable(String name) {
-    ContainerSpec given = expanded().task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+  private static String variable(ContainerSpec given, String name) {
     return given.env().orElse(List.of()).stream()
         .map(line -> line.split("=", 2))
         .filter(parts -> parts.length == 2 && parts[0].equals(name))

@@ -197,7 +197,7 @@ class TaskContentTest {
             "{{1hush}}",
             "{{\"hush\" 1}}",
             "{{define \"hush\"}}",
-            "{{printf \"%hush\" 1}}",
+            "{{template \"hush\"}}",
             "hush{{secret (secret \"t\")}}",
             "hush{{range secret \"t\"}}{{end}}")) {
       assertThat(failure(task, supply(secret(TEMPLATED, bytes(text), Optional.of("golang")))))
@@ -208,15 +208,6 @@ class TaskContentTest {
         .endsWith(": template: expansion:2:2: it names a field that does not exist");
     assertThat(failure(task, supply(secret(TEMPLATED, bytes("x"), Optional.of("nosuch")))))
         .isEqualTo(prefix + TEMPLATED + ": unrecognized template type");
-    assertThat(
-            failure(
-                task,
-                supply(
-                    secret(
-                        TEMPLATED,
-                        Payload.of(new byte[] {(byte) 0xff, (byte) 0xfe}),
-                        Optional.of("golang")))))
-        .isEqualTo(prefix + TEMPLATED + ": its content is not valid UTF-8");
   }
 
   @Test

@@ -94,9 +94,9 @@ final class MemberRows {
 
   private static String expanded(String hostname, TemplateScope scope) {
     try {
-      return Template.of(hostname).expand(scope);
+      return Template.expandName(hostname, scope);
     } catch (TemplateException e) {
-      return ""; // its node rejects the task, and says why
+      return ""; // it is too costly for a name, or its node rejects the task and says why
     }
   }
 

@@ -1,0 +1,252 @@
+package dev.waggle.model.template;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.waggle.model.template.TemplatePart.Command;
+import dev.waggle.model.template.TemplatePart.Constant;
+import dev.waggle.model.template.TemplatePart.Dot;
+import dev.waggle.model.template.TemplatePart.Fields;
+import dev.waggle.model.template.TemplatePart.FunctionName;
+import dev.waggle.model.template.TemplatePart.Located;
+import dev.waggle.model.template.TemplatePart.Operand;
+import dev.waggle.model.template.TemplatePart.Pipeline;
+import dev.waggle.model.template.TemplatePart.Variable;
+import dev.waggle.model.template.Value.Labels;
+import dev.waggle.model.template.Value.Nil;
+import dev.waggle.model.template.Value.Struct;
+import dev.waggle.model.template.Value.Text;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** One call of a named template: it has the variables, and evaluates the pipelines. */
+final class Frame {
+  /** The one method of Docker's context. It expands its argument as a template. */
+  private static final String EXPAND = "Expand";
+
+  private final String input;
+  private final String template;
+  private final TemplateScope scope;
+  private final Work work;
+  private final Variables variables;
+
+  /** Go blames what it has evaluated last. */
+  private Located last = new Dot(0);
+
+  /**
+   * @param piped what the command before has given; it is the last argument
+   */
+  private record Arguments(List<Operand> written, Optional<Value> piped) {
+    static final Arguments NONE = new Arguments(List.of(), Optional.empty());
+
+    int count() {
+      return written.size() + (piped.isPresent() ? 1 : 0);
+    }
+  }
+
+  Frame(String input, String template, TemplateScope scope, Work work, Value data) {
+    this.input = input;
+    this.template = template;
+    this.scope = scope;
+    this.work = work;
+    this.variables = new Variables(data);
+  }
+
+  Frame calling(String other, Value data) {
+    return new Frame(input, other, scope, work, data);
+  }
+
+  Variables variables() {
+    return variables;
+  }
+
+  /** The parser takes some that do not exist, such as one in {@code else} from the other branch. */
+  Value variable(String name) {
+    work.bytes(name.length());
+    return variables.get(name).orElseThrow(() -> fault("undefined variable: " + name));
+  }
+
+  void assign(String name, Value value) {
+    variable(name);
+    variables.set(name, value);
+  }
+
+  Value value(Pipeline pipeline, Value dot) {
+    work.descend(Work.PIPELINE);
+    last = pipeline;
+    Optional<Value> piped = Optional.empty();
+    for (Command command : pipeline.commands()) {
+      List<Operand> operands = command.operands();
+      Operand first = operands.get(0);
+      piped =
+          Optional.of(
+              operand(
+                  first, command, new Arguments(operands.subList(1, operands.size()), piped), dot));
+      if (first instanceof Constant && piped.get() instanceof Nil) {
+        throw fault("nil is not a command");
+      }
+    }
+    Value value = piped.orElseThrow();
+    for (String name : pipeline.targets().names()) {
+      if (pipeline.targets().declares()) {
+        work.bytes(name.length());
+        variables.declare(name, value);
+      } else {
+        assign(name, value);
+      }
+    }
+    work.ascend(Work.PIPELINE);
+    return value;
+  }
+
+  /**
+   * @param whole what is blamed if a function fails
+   */
+  private Value operand(Operand operand, Located whole, Arguments given, Value dot) {
+    work.step(0);
+    last = operand instanceof Pipeline ? last : operand;
+    if (operand instanceof FunctionName function) {
+      return call(function.shown(), whole, given, dot);
+    }
+    if (operand instanceof Fields fields) {
+      return fields(fields, given, dot);
+    }
+    if (given.count() > 0) {
+      throw fault("can't give argument to non-function " + operand.shown());
+    }
+    if (operand instanceof Pipeline pipeline) {
+      return value(pipeline, dot);
+    }
+    if (operand instanceof Constant constant) {
+      return constant.value().orElseThrow(() -> fault(constant.shown() + " overflows int"));
+    }
+    return operand instanceof Variable ? variable(operand.shown()) : dot;
+  }
+
+  private Value fields(Fields fields, Arguments given, Value dot) {
+    Operand owner = fields.owner();
+    Value value = dot;
+    if (owner instanceof Variable) {
+      value = variable(owner.shown());
+    } else if (!(owner instanceof Dot)) {
+      value = operand(owner, owner, Arguments.NONE, dot);
+    }
+    for (int i = 0; i < fields.names().size(); i++) {
+      String name = fields.names().get(i);
+      work.bytes(name.length());
+      Arguments own = i == fields.names().size() - 1 ? given : Arguments.NONE;
+      value =
+          name.equals(EXPAND) && value.goType().endsWith("Context")
+              ? call(EXPAND, fields, own, dot)
+              : field(value, name, own.count() > 0);
+    }
+    return value;
+  }
+
+  private Value field(Value owner, String name, boolean hasArguments) {
+    if (owner instanceof Nil) {
+      throw fault("nil data; no entry for key " + Escapes.quoted(name));
+    }
+    if (owner instanceof Labels labels) {
+      if (hasArguments) {
+        throw fault(name + " is not a method but has arguments");
+      }
+      return labels
+          .get(name, work)
+          .orElseThrow(() -> fault("map has no entry for key " + Escapes.quoted(name)));
+    }
+    Optional<Value> found =
+        owner.target() instanceof Struct struct ? struct.field(name) : Optional.empty();
+    if (found.isPresent() && hasArguments) {
+      throw fault(name + " has arguments but cannot be invoked as function");
+    }
+    return found.orElseThrow(
+        () -> fault("can't evaluate field " + name + " in type " + owner.goType()));
+  }
+
+  private Value call(String name, Located whole, Arguments given, Value dot) {
+    Functions.Signature signature = Functions.signature(name).orElse(Functions.ONE_STRING);
+    if (given.count() < signature.least()
+        || (given.count() > signature.least() && !signature.variadic())) {
+      String wanted = (signature.variadic() ? "at least " : "") + signature.least();
+      throw fault(
+          "wrong number of args for " + name + ": want " + wanted + " got " + given.count());
+    }
+    List<Value> args = new ArrayList<>();
+    for (int i = 0; i < given.count(); i++) {
+      Operand written = i < given.written().size() ? given.written().get(i) : null;
+      Value value =
+          written == null
+              ? given.piped().orElseThrow()
+              : operand(written, written, Arguments.NONE, dot);
+      if (i < signature.strings() && !(value instanceof Text)) {
+        throw noString(value, written instanceof Constant);
+      }
+      if (name.equals(value.isTrue() ? "or" : "and")) {
+        return value; // the rest is not evaluated
+      }
+      work.bytes(value instanceof Text text ? text.bytes().length() : 0);
+      args.add(value);
+    }
+    try {
+      return switch (name) {
+        case EXPAND -> expanded((Text) args.get(0));
+        case "call" -> throw noFunction(args.get(0), given);
+        default ->
+            scope.functions().containsKey(name)
+                ? ofScope(name, (Text) args.get(0))
+                : Functions.call(name, args, work);
+      };
+    } catch (IllegalArgumentException e) {
+      throw fault(whole, "error calling " + name + ": " + e.getMessage());
+    }
+  }
+
+  private TemplateException noString(Value value, boolean constant) {
+    if (value instanceof Nil) {
+      return fault(constant ? "cannot assign nil to string" : "invalid value; expected string");
+    }
+    return fault(
+        constant
+            ? "expected string; found " + last.shown()
+            : "wrong type for value; expected string; got " + value.goType());
+  }
+
+  /** No value here is a function. */
+  private static IllegalArgumentException noFunction(Value value, Arguments given) {
+    String piped = value instanceof Text text ? text.bytes() : "<" + value.goType() + " Value>";
+    String shown = given.written().isEmpty() ? piped : given.written().get(0).shown();
+    return new IllegalArgumentException(
+        value instanceof Nil
+            ? "call of nil"
+            : "non-function " + shown + " of type " + value.goType());
+  }
+
+  private Value expanded(Text inner) {
+    try {
+      return new Text(Template.expandBytes(inner.bytes(), scope, work));
+    } catch (TemplateException e) {
+      work.bytes(e.text().length()); // each level copies it
+      throw e.isLimit() ? e : new IllegalArgumentException(Utf8.bytes(e.text()), e);
+    }
+  }
+
+  private Value ofScope(String name, Text argument) {
+    byte[] result =
+        Objects.requireNonNull(scope.functions().get(name)).apply(Utf8.text(argument.bytes()));
+    work.step(result.length);
+    return new Text(new String(result, ISO_8859_1));
+  }
+
+  TemplateException fault(String what) {
+    return fault(last, what);
+  }
+
+  TemplateException fault(Located where, String what) {
+    return TemplateException.invalid(
+        "%s: executing %s at <%s>: %s"
+            .formatted(
+                Position.of(input, where.at()), Escapes.quoted(template), where.shown(), what));
+  }
+}

@@ -1,0 +1,97 @@
+package dev.waggle.model.template;
+
+import dev.waggle.model.template.Token.Kind;
+import java.util.List;
+import java.util.function.Function;
+
+/** The words of a template and the place up to which they are read. */
+final class Tokens {
+  private final String input;
+  private final List<Token> tokens;
+  private int next;
+
+  /** Where the action began that is being read; negative between actions. */
+  private int action = -1;
+
+  Tokens(String input, Work work) {
+    this.input = input;
+    this.tokens = Lexer.cut(input, work);
+  }
+
+  Token peek() {
+    return tokens.get(Math.min(next, tokens.size() - 1));
+  }
+
+  /** Skips spaces, and shows what follows. */
+  Token peekWord() {
+    while (peek().kind() == Kind.SPACE) {
+      next++;
+    }
+    return peek();
+  }
+
+  /** Shows what follows the next word, which must not be the last. */
+  Token peekSecondWord() {
+    Token second = tokens.get(next + 1);
+    return second.kind() == Kind.SPACE ? tokens.get(next + 2) : second;
+  }
+
+  Token take() {
+    Token token = peekWord();
+    next++;
+    if (token.kind() == Kind.OPEN || token.kind() == Kind.CLOSE) {
+      action = token.kind() == Kind.OPEN ? token.at() : -1;
+    }
+    return token;
+  }
+
+  Token expect(Kind kind, String context) {
+    if (peekWord().kind() != kind) {
+      throw unexpected(context);
+    }
+    return take();
+  }
+
+  /** Takes the keyword, if it comes. */
+  boolean takes(String keyword) {
+    boolean comes = peekWord().kind() == Kind.KEYWORD && peek().text().equals(keyword);
+    if (comes) {
+      take();
+    }
+    return comes;
+  }
+
+  /** The complaint about the next word. */
+  TemplateException unexpected(String context) {
+    Token token = peek();
+    int line = Position.line(input, token.at());
+    if (token.kind() != Kind.FAULT) {
+      return TemplateException.invalid(line + ": unexpected " + token.shown() + " in " + context);
+    }
+    String what = token.text();
+    int began = action < 0 ? line : Position.line(input, action);
+    if (began != line) {
+      what +=
+          (what.endsWith(" action") ? "" : " in action")
+              + " started at "
+              + Template.NAME
+              + ":"
+              + began;
+    }
+    return TemplateException.invalid(line + ": " + what);
+  }
+
+  /** A complaint at the word that was taken last. */
+  TemplateException fault(String what) {
+    return TemplateException.invalid(Position.line(input, tokens.get(next - 1).at()) + ": " + what);
+  }
+
+  /** Reads a literal that was just taken. */
+  <T> T literal(Token token, Function<String, T> reader) {
+    try {
+      return reader.apply(token.text());
+    } catch (IllegalArgumentException e) {
+      throw fault(String.valueOf(e.getMessage()));
+    }
+  }
+}
