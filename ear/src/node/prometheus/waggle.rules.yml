@@ -83,6 +83,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has not renewed its certificate"
           description: "Run waggle doctor on that machine."
+      - alert: WaggleExternalCaDown
+        expr: waggle_external_ca_up == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No external CA signs for {{ $labels.instance }}"
+          description: "Joins and renewals wait. docker info on that manager has the reason."
       - alert: WaggleRootCertificateExpires
         expr: min by (job) (waggle_certificate_days_left{certificate="ca"}) < 30
         for: 10m

@@ -49,11 +49,17 @@ public final class HttpCalls {
    * @param mostBytes of the body of an answer
    */
   public HttpCalls(Optional<SSLContext> tls, Duration connectTimeout, int mostBytes) {
+    this(tls, connectTimeout, mostBytes, List.of("TLSv1.3"));
+  }
+
+  /** For a server that is no node, and may need other versions of TLS. */
+  public HttpCalls(
+      Optional<SSLContext> tls, Duration connectTimeout, int mostBytes, List<String> protocols) {
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .proxy(HttpClient.Builder.NO_PROXY)
             .version(HttpClient.Version.HTTP_1_1)
-            .sslParameters(new SSLParameters(null, new String[] {"TLSv1.3"}))
+            .sslParameters(new SSLParameters(null, protocols.toArray(String[]::new)))
             .connectTimeout(connectTimeout);
     this.client = tls.map(builder::sslContext).orElse(builder).build();
     this.mostBytes = mostBytes;

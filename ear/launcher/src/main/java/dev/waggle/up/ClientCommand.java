@@ -6,7 +6,9 @@ import dev.waggle.model.api.ClientSummary;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.security.KeyPair;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,13 +69,15 @@ public final class ClientCommand {
         "; if \"waggle client ls\" shows " + name + " as valid, revoke it and add it again";
     // The key is on the disk first: a directory that cannot be written costs no certificate.
     try (ClientFiles files = ClientFiles.create(directory)) {
+      KeyPair key = files.newKey();
       ClientGrant grant =
           api.addClient(
               new ClientRequest(
                   name,
-                  files.newKey(),
+                  Base64.getEncoder().encodeToString(key.getPublic().getEncoded()),
                   lifetime,
-                  hosts.stream().map(ClientCommand::host).toList()));
+                  hosts.stream().map(ClientCommand::host).toList(),
+                  Optional.of(CertificateRequest.of(key))));
       files.complete(grant);
       String own = grant.managers().getOrDefault(self, "MANAGER:2377");
       tell(name, directory, grant, hosts.isEmpty() ? own : address(hosts.get(0), own));

@@ -41,22 +41,22 @@ final class ClientFiles implements AutoCloseable {
     }
   }
 
-  /** Writes a new private key; returns the public one as the API takes it. */
-  String newKey() throws IOException {
+  /** Writes a new private key. */
+  KeyPair newKey() throws IOException {
     try {
       KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
       generator.initialize(256);
       KeyPair pair = generator.generateKeyPair();
-      String lines =
-          Base64.getMimeEncoder(64, new byte[] {'\n'})
-              .encodeToString(pair.getPrivate().getEncoded());
-      write(
-          "key.pem",
-          "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted("PRIVATE KEY", lines));
-      return Base64.getEncoder().encodeToString(pair.getPublic().getEncoded());
+      write("key.pem", pem("PRIVATE KEY", pair.getPrivate().getEncoded()));
+      return pair;
     } catch (NoSuchAlgorithmException e) {
       throw new AssertionError("every JDK has elliptic curves", e);
     }
+  }
+
+  static String pem(String type, byte[] der) {
+    String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
+    return "-----BEGIN %1$s-----\n%2$s\n-----END %1$s-----\n".formatted(type, lines);
   }
 
   void complete(ClientGrant grant) throws IOException {

@@ -259,7 +259,7 @@ class ManagerClusterContainerIT {
     JsonNode before = api.get("/swarm").json();
     String update = "/swarm/update?version=" + before.at("/Version/Index");
     String external = "{\"CAConfig\":{\"ExternalCAs\":[{\"Protocol\":\"cfssl\"}]}}";
-    assertThat(api.post(update, external).status()).isEqualTo(501);
+    assertThat(api.post(update, external).status()).isEqualTo(400);
     ((ObjectNode) before.at("/Spec/CAConfig")).put("ForceRotate", 1);
 
     List<ServiceWriter> writers = trio.writers("rotated");

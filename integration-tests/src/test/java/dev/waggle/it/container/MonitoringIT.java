@@ -97,9 +97,11 @@ class MonitoringIT {
   private static void hasAllThatRulesAndHandbookName(String scrape) throws IOException {
     String handbook = Files.readString(ROOT.resolve("docs/monitoring.md"));
     List<String> served = names("(?m)(?<=^|^# TYPE )waggle_\\w+", scrape);
-    // A plain process takes no limits, so those metrics have no sample here.
+    // A plain process takes no limits, so those metrics have no sample here. Nor has an external
+    // CA.
     String named =
-        (Files.readString(RULES) + handbook).replaceAll("waggle_service_\\w+_limit_\\w+", "");
+        (Files.readString(RULES) + handbook)
+            .replaceAll("waggle_service_\\w+_limit_\\w+|waggle_external_ca_up", "");
     assertThat(served).containsAll(names("waggle_\\w+\\b(?!\\()", named));
     assertThat(handbook).contains(names("(?m)(?<=^# TYPE )waggle_\\w+", scrape));
     assertThat(scrape).contains("memory_usedHeap_bytes").doesNotContain("ft_retry");

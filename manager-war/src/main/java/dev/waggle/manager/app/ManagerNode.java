@@ -15,6 +15,7 @@ import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.node.SocketGroup;
 import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.app.admission.ExternalCaWatch;
 import dev.waggle.manager.app.admission.RemoteClients;
 import dev.waggle.manager.app.console.ConsoleCertificate;
 import dev.waggle.manager.app.console.ConsolePort;
@@ -89,7 +90,7 @@ final class ManagerNode implements AutoCloseable {
             new NodeMembership.Options(config.joinRequest(), config.acceptCut()),
             clock);
     this.host = new LocalHost(config.engineSocket(), config.hostname(), home.directory());
-    this.clients = membership.newClients();
+    this.clients = membership.clients();
     CurrentManager current = membership.current();
     KnownSessions sessions = new KnownSessions(current::known, config.hostname(), clock);
     ConsoleCertificate certificate =
@@ -213,6 +214,10 @@ final class ManagerNode implements AutoCloseable {
 
   Optional<NodeCertificate> certificate() {
     return membership.certificate();
+  }
+
+  ExternalCaWatch externalCa() {
+    return membership.externalCa();
   }
 
   List<Metric> requests() {

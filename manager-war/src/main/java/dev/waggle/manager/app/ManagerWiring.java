@@ -164,7 +164,7 @@ public class ManagerWiring {
   @Produces
   @Singleton
   RootMaker rootMaker() {
-    return new Roots(InstantSource.system());
+    return new Roots(InstantSource.system(), node().externalCa().signer());
   }
 
   @Produces

@@ -88,6 +88,7 @@ final class NodeMonitor implements Monitor {
     metrics.addAll(ofDisk(parts.dataDir()));
     parts.certificate().ifPresent(own -> metrics.addAll(ofCertificates(own)));
     metrics.addAll(parts.current().usageMetrics());
+    parts.externalCa().metric().ifPresent(metrics::add);
     metrics.addAll(parts.requests());
     metrics.add(
         gauge(

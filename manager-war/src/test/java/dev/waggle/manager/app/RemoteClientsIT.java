@@ -85,7 +85,8 @@ class RemoteClientsIT {
                   first
                       .clients()
                       .add(
-                          new ClientRequest("bob", "AAAA", Optional.empty(), List.of()),
+                          new ClientRequest(
+                              "bob", "AAAA", Optional.empty(), List.of(), Optional.empty()),
                           first.current()))
           .hasMessageContaining("invalid PublicKey");
       assertThat(first.clients().list(first.current())).extracting("name").containsExactly("anna");
@@ -100,7 +101,9 @@ class RemoteClientsIT {
     ClientGrant grant =
         leader
             .clients()
-            .add(new ClientRequest(name, key, Optional.empty(), List.of(host)), leader.current());
+            .add(
+                new ClientRequest(name, key, Optional.empty(), List.of(host), Optional.empty()),
+                leader.current());
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);
     store.setCertificateEntry("ca", certificate(grant.trustRoot()));

@@ -92,7 +92,8 @@ class RestoreIT {
       Payload part = Payload.of(Arrays.copyOfRange(file, at, Math.min(file.length, at + 1_000)));
       node.backups().receive(new BackupPart(file.length, at, Optional.of(part)));
     }
-    return new RestoreRequest(secret, Optional.empty(), Optional.empty(), Optional.empty(), false);
+    return new RestoreRequest(
+        secret, Optional.empty(), Optional.empty(), Optional.empty(), false, Optional.empty());
   }
 
   private static void refused(LoopbackNode node, byte[] file, String secret, String why) {

@@ -11,9 +11,14 @@ import java.util.Optional;
  * @param publicKey ECDSA P-256, as base64 of its X.509 form; the other half stays with the asker
  * @param lifetime 90 days if absent
  * @param hosts names and addresses of managers that these cannot know: of a balancer, of a NAT
+ * @param certificateRequest PKCS #10 for that key, as PEM text; only an external CA needs it
  */
 public record ClientRequest(
-    String name, String publicKey, Optional<Duration> lifetime, List<String> hosts) {
+    String name,
+    String publicKey,
+    Optional<Duration> lifetime,
+    List<String> hosts,
+    Optional<String> certificateRequest) {
   public ClientRequest {
     hosts = Copies.of(hosts);
   }

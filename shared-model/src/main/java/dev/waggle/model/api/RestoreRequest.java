@@ -7,13 +7,15 @@ import java.util.Optional;
  *
  * @param passphrase or the unlock key
  * @param force go on although the swarm may run, as long as no manager itself says so
+ * @param externalCa the URL that signs this manager's certificate, in place of the backup's
  */
 public record RestoreRequest(
     String passphrase,
     Optional<String> listenAddr,
     Optional<String> advertiseAddr,
     Optional<String> dataPathAddr,
-    boolean force) {
+    boolean force,
+    Optional<String> externalCa) {
   @Override
   public String toString() {
     return "RestoreRequest[***]";

@@ -14,11 +14,9 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
-import dev.waggle.model.spec.cluster.ExternalCa;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -125,7 +123,7 @@ public final class SpecValidator {
             when(
                 !name.isEmpty() && !name.equals("default"),
                 () -> bad("swarm spec must be named \"default\"")),
-        () -> externalCa(ca.externalCas().orElse(List.of())),
+        () -> ExternalCaRules.check(spec.externalCas()),
         () ->
             when(
                 ca.signingCaCert().orElse("").isEmpty() && !ca.signingCaKey().orElse("").isEmpty(),
@@ -141,13 +139,5 @@ public final class SpecValidator {
             when(
                 heartbeat.isNegative(),
                 () -> invalid("heartbeat time period cannot be a negative duration")));
-  }
-
-  private static Optional<Violation> externalCa(List<ExternalCa> authorities) {
-    return authorities.stream()
-        .map(ca -> ca.protocol().orElse(""))
-        .filter(protocol -> !protocol.equalsIgnoreCase("cfssl"))
-        .findFirst()
-        .map(protocol -> bad("invalid protocol: " + GoText.quoted(protocol)));
   }
 }

@@ -181,7 +181,8 @@ public final class BackupCommand {
             option.apply("listen-addr"),
             option.apply("advertise-addr"),
             option.apply("data-path-addr"),
-            option.apply("force").isPresent());
+            option.apply("force").isPresent(),
+            option.apply("external-ca"));
     boolean rehearse = option.apply("rehearse").isPresent();
     byte[] answer = node.post(rehearse ? Paths.REHEARSE : Paths.RESTORE, request);
     RestoreReport report = EngineJson.api().fromJson(answer, RestoreReport.class);

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** The swarm's settings. Harmless ones are copied where this swarm still has its default. */
 final class SwarmStep {
@@ -91,8 +92,20 @@ final class SwarmStep {
       notes.add("Docker has another snapshot interval. To copy it:");
       notes.add("  docker swarm update --snapshot-interval " + interval.get());
     }
-    if (!docker.caConfig().flatMap(CaConfig::externalCas).orElse(List.of()).isEmpty()) {
-      notes.add("Docker uses an external CA. That is not supported: this swarm has its own CA.");
+    if (!docker.externalCas().isEmpty() && wanted.externalCas().isEmpty()) {
+      notes.add(
+          "Docker has an external CA. To use it here, with its root certificate in root.pem (this replaces the join tokens):");
+      notes.add(
+          "  docker swarm ca --rotate --ca-cert root.pem"
+              + docker.externalCas().stream()
+                  .flatMap(ca -> ca.url().stream())
+                  .distinct()
+                  .map(
+                      url ->
+                          " --external-ca 'protocol=cfssl,url="
+                              + url.replace("'", "%27").replace(",", "%2C")
+                              + "'")
+                  .collect(Collectors.joining()));
     }
   }
 

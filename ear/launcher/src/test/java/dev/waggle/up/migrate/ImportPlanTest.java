@@ -252,6 +252,7 @@ class ImportPlanTest {
           "Image"|"Image"|pinned|Change its stack file
           "Image"|"Image"|settings|--dispatcher-heartbeat 20000ms
           "AutoLockManagers":false|"AutoLockManagers":true|settings|--autolock
+          "CAConfig":{|"CAConfig":{"ExternalCAs":[{"URL":"https://ca/s"}],|settings|url=https://ca/s
           "DataPathPort":4789|"DataPathPort":7789|settings|--data-path-port 7789
           "TaskDefaults":{}|"TaskDefaults":{"LogDriver":{"Name":"gelf"}}|settings|default log driver
           "Isolation"|"Devices":["a"],"Isolation"|agent|no effect: Devices

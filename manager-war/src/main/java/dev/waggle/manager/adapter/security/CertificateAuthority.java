@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -47,9 +46,6 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 public final class CertificateAuthority {
   /** Of a root made by {@link #create}. */
   public static final Duration ROOT_LIFETIME = Duration.ofDays(20 * 365);
-
-  /** {@code CAConfig.NodeCertExpiry} when nobody set it. */
-  public static final Duration DEFAULT_NODE_LIFETIME = Duration.ofDays(90);
 
   /**
    * Certificates begin to be valid this long ago, so that a node whose clock is late takes them.
@@ -195,19 +191,21 @@ public final class CertificateAuthority {
   /**
    * As Docker's: the role and the node; of a manager also the CA, whose work every manager does.
    */
+  static List<String> hosts(Identity identity) {
+    String unit = Identity.organizationalUnit(identity.role());
+    String node = identity.nodeId().value();
+    return identity.role() == Role.MANAGER ? List.of(unit, node, ROOT_NAME) : List.of(unit, node);
+  }
+
   private static GeneralNames names(Identity identity) {
-    List<GeneralName> names = new ArrayList<>();
-    names.add(new GeneralName(GeneralName.dNSName, Identity.organizationalUnit(identity.role())));
-    names.add(new GeneralName(GeneralName.dNSName, identity.nodeId().value()));
-    if (identity.role() == Role.MANAGER) {
-      names.add(new GeneralName(GeneralName.dNSName, ROOT_NAME));
-    }
-    return new GeneralNames(names.toArray(GeneralName[]::new));
+    return new GeneralNames(
+        hosts(identity).stream()
+            .map(host -> new GeneralName(GeneralName.dNSName, host))
+            .toArray(GeneralName[]::new));
   }
 
   /** The signature over the request proves that the asker has the private key. */
-  private static PublicKey verifiedKey(PKCS10CertificationRequest request)
-      throws GeneralSecurityException {
+  static PublicKey verifiedKey(PKCS10CertificationRequest request) throws GeneralSecurityException {
     try {
       PublicKey requested = new JcaPKCS10CertificationRequest(request).getPublicKey();
       if (!Keys.isP256(requested)) {

@@ -24,7 +24,8 @@ import org.bouncycastle.util.IPAddress;
  * names added: key, subject, dates and issuer stay, and nodes of any version see no difference. A
  * worker cannot do that, since it lacks the root's key.
  *
- * @param own the manager's certificate
+ * @param own the manager's certificate; with its names already if the root has no key, see {@link
+ *     NamedCertificate}
  * @param hosts names and addresses, of which those count that pass {@link #isHost}
  */
 public record ClusterPortTls(
@@ -61,6 +62,9 @@ public record ClusterPortTls(
                 () ->
                     new GeneralSecurityException(
                         "this node's certificate was not issued by the swarm's root CA"));
+    if (root.key().isEmpty()) {
+      return own;
+    }
     try {
       X509CertificateHolder was = new X509CertificateHolder(plain.getEncoded());
       X509v3CertificateBuilder next =
@@ -87,14 +91,13 @@ public record ClusterPortTls(
         GeneralNames.fromExtensions(was.getExtensions(), Extension.subjectAlternativeName)
             .getNames();
     Stream<GeneralName> added =
-        hosts.stream()
-            .filter(ClusterPortTls::isHost)
-            .map(
-                host ->
-                    new GeneralName(
-                        IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName,
-                        host));
+        hosts.stream().filter(ClusterPortTls::isHost).map(ClusterPortTls::name);
     return new GeneralNames(
         Stream.concat(Stream.of(before), added).distinct().toArray(GeneralName[]::new));
+  }
+
+  static GeneralName name(String host) {
+    return new GeneralName(
+        IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
   }
 }

@@ -266,7 +266,7 @@ public final class JoinClient {
    */
   private static void requireManager(RootCertificate root, List<X509Certificate> chain)
       throws CertificateException {
-    InstantSource itsLastDay = InstantSource.fixed(chain.get(0).getNotAfter().toInstant());
+    InstantSource itsLastDay = InstantSource.fixed(root.lastValid(chain));
     new SwarmTrust(() -> root, PeerRule.MANAGER, itsLastDay).check(chain);
   }
 

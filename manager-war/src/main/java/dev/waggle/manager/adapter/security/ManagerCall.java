@@ -91,7 +91,7 @@ final class ManagerCall {
   }
 
   /** The words of a certificate's refusal lie deepest. */
-  private static String reason(Throwable failure) {
+  static String reason(Throwable failure) {
     Throwable deepest = failure;
     while (deepest.getCause() != null && !(deepest instanceof CertificateException)) {
       deepest = deepest.getCause();

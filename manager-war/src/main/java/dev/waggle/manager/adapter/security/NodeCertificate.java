@@ -5,12 +5,15 @@ import dev.waggle.manager.core.lifecycle.Validity;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** A node's key, its certificate and the root that both sides trust. Immutable; holds a secret. */
 public final class NodeCertificate {
+  private static final Duration CFSSL_BACK_DATED = Duration.ofMinutes(5);
+
   private final PrivateKey key;
   private final List<X509Certificate> chain;
   private final RootCertificate root;
@@ -39,7 +42,7 @@ public final class NodeCertificate {
     if (!Keys.isPair(key, chain.get(0).getPublicKey())) {
       throw new GeneralSecurityException("the node's certificate does not match its key");
     }
-    ChainCheck.requireTrusted(root, chain, chain.get(0).getNotAfter().toInstant());
+    ChainCheck.requireTrusted(root, chain, root.lastValid(chain));
     return new NodeCertificate(key, chain, root, Identity.of(chain.get(0)));
   }
 
@@ -89,8 +92,13 @@ public final class NodeCertificate {
    * @param trust the mark of the credentials that this was read from
    */
   public Validity validity(String trust) {
-    return new Validity(
-        validFrom(), validFrom().plus(CertificateAuthority.BACK_DATED), validUntil(), trust);
+    // The swarm's own CA gives an hour at least. So a shorter one is an external CA's.
+    Instant issued = validFrom().plus(CertificateAuthority.BACK_DATED);
+    if (Duration.between(issued, validUntil()).toHours() < 1) {
+      Instant byCfssl = validFrom().plus(CFSSL_BACK_DATED);
+      issued = byCfssl.isBefore(validUntil()) ? byCfssl : validFrom();
+    }
+    return new Validity(validFrom(), issued, validUntil(), trust);
   }
 
   /** The certificate itself as PEM text. */

@@ -10,7 +10,9 @@ import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateException;
 import java.security.cert.TrustAnchor;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -70,11 +72,19 @@ public final class RootCertificate {
   /** Whether a chain of at least one certificate leads to this root, whatever the date is. */
   public boolean isRootOf(List<X509Certificate> chain) {
     try {
-      ChainCheck.requireTrusted(this, chain, chain.get(0).getNotAfter().toInstant());
+      ChainCheck.requireTrusted(this, chain, lastValid(chain));
       return true;
     } catch (CertificateException e) {
       return false;
     }
+  }
+
+  /** When the chain ends. A root that an external CA has cross-signed may end before the node's. */
+  Instant lastValid(List<X509Certificate> chain) {
+    return below(chain).stream()
+        .map(one -> one.getNotAfter().toInstant())
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   Set<TrustAnchor> anchors() {

@@ -1,5 +1,8 @@
 package dev.waggle.manager.adapter.security;
 
+import dev.waggle.manager.core.cluster.ClientRules;
+import dev.waggle.manager.core.cluster.ClientRules.Root;
+import dev.waggle.manager.core.cluster.NewCluster;
 import dev.waggle.manager.core.cluster.RootMaker;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
@@ -17,87 +20,183 @@ import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 
 /** Makes a swarm's roots, and checks those that an operator brings along. Thread-safe. */
 public final class Roots implements RootMaker {
   /** In characters. Each node reports the root, and its object keeps it. */
-  private static final int LONGEST = 8_000;
+  static final int LONGEST = 8_000;
 
   private static final int LEAST_RSA_BITS = 2_048;
   private static final int KEY_CERT_SIGN = 5;
+  private static final String NOT_CROSSED =
+      "unable to generate a cross-signed certificate for root rotation: ";
   private static final Identity NOBODY =
       new Identity(new NodeId("0".repeat(25)), Role.WORKER, new ClusterId("0".repeat(25)));
 
   private final InstantSource clock;
   private final SecureRandom random = new SecureRandom();
 
+  private final ExternalSigner external;
+
+  /** For a node that has no certificate to show to an external CA. */
   public Roots(InstantSource clock) {
+    this(clock, new ExternalSigner(Optional::empty, clock));
+  }
+
+  public Roots(InstantSource clock, ExternalSigner external) {
     this.clock = clock;
+    this.external = external;
   }
 
   /**
-   * The authority of a new swarm: the one that the settings bring along, or else a new one.
+   * The root of a new swarm: the one that the settings bring along, or else a new one.
    *
    * @throws RejectedException 400 if what they bring is unusable
    */
-  public CertificateAuthority first(CaConfig asked) {
-    return authority(asked, List.of());
-  }
-
-  @Override
-  public NextRoot next(Cluster.Bookkeeping kept, CaConfig asked) {
+  public NewCluster.Authority first(CaConfig asked) {
+    Root first = desired(asked, List.of(), asked.signingCaCert().orElse(""));
     try {
-      CertificateAuthority present =
-          CertificateAuthority.of(kept.caCertPem(), kept.caKeyPem(), clock);
-      CertificateAuthority signer =
-          CertificateAuthority.of(kept.signerCertPem(), kept.signerKeyPem(), clock);
-      CertificateAuthority next = authority(asked, List.of(present, signer));
-      RootCertificate root = next.root();
-      String crossed = root.equals(present.root()) ? "" : crossed(next, present);
-      return new NextRoot(
-          new Cluster.RootRotation(
-              next.keyPem(), root.pem(), crossed, "", JoinToken.createPair(root, random)),
-          root.tlsInfo());
+      RootCertificate root = RootCertificate.parse(first.certificate());
+      return new NewCluster.Authority(
+          first.key(), root.pem(), root.tlsInfo(), JoinToken.createPair(root, random));
     } catch (GeneralSecurityException e) {
-      throw refused(
-          "unable to generate a cross-signed certificate for root rotation: " + e.getMessage());
+      throw new AssertionError("a certificate that was written can be read", e);
     }
-  }
-
-  private static String crossed(CertificateAuthority next, CertificateAuthority present)
-      throws GeneralSecurityException {
-    if (next.root()
-        .certificate()
-        .getPublicKey()
-        .equals(present.root().certificate().getPublicKey())) {
-      throw refused("Cannot update to a cert with an identical key");
-    }
-    String crossed = present.crossSign(next.root());
-    tryOut(next, crossed, present.root());
-    return crossed;
   }
 
   /**
-   * @param known those that the swarm has: no answer shows their keys, so none need be sent
+   * The certificate of a manager that creates or restores a swarm, as PEM text.
+   *
+   * @param rootKey if it is empty, the root's external CAs sign
    */
-  private CertificateAuthority authority(CaConfig asked, List<CertificateAuthority> known) {
+  public String signFounder(
+      ExternalRoot root, String rootKey, NodeKey key, Identity who, Duration lifetime) {
+    try {
+      return rootKey.isEmpty()
+          ? external.sign(root, CaOrder.own(key, who, List.of()))
+          : CertificateAuthority.of(root.pem(), rootKey, clock).sign(key.request(), who, lifetime);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("cannot sign the first certificate: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public void requireSigners(Cluster cluster, CaConfig asked) {
+    Cluster.Bookkeeping kept = cluster.bookkeeping();
+    requireSigner(cluster, asked, new Root(kept.caCertPem(), kept.caKeyPem()), "current");
+    if (!kept.signerCertPem().equals(kept.caCertPem())) {
+      requireSigner(cluster, asked, new Root(kept.signerCertPem(), kept.signerKeyPem()), "next");
+    }
+  }
+
+  /**
+   * CAs that the swarm depends on already are not tried: tokens must rotate while those are away.
+   */
+  private void requireSigner(Cluster cluster, CaConfig asked, Root root, String which) {
+    if (!root.key().isEmpty()) {
+      return;
+    }
+    ExternalRoot named =
+        ExternalRoot.of(root.certificate(), asked, cluster.bookkeeping().caCertPem());
+    if (ClientRules.roots(cluster).contains(root)
+        && named.equals(ExternalRoot.of(root.certificate(), cluster))) {
+      return;
+    }
+    List<String> urls = named.urls().stream().filter(url -> url.matches("(?i)https:.*")).toList();
+    try {
+      external.sign(new ExternalRoot(named.pem(), urls, named.pem()), CaOrder.trial(cluster.id()));
+    } catch (RejectedException e) {
+      throw refused(
+          "there must be at least one valid, reachable external CA corresponding to the %s CA certificate: %s"
+              .formatted(which, e.rejection().message()));
+    }
+  }
+
+  @Override
+  public NextRoot next(Cluster cluster, CaConfig asked) {
+    Cluster.Bookkeeping kept = cluster.bookkeeping();
+    Root present = new Root(kept.caCertPem(), kept.caKeyPem());
+    Root next = desired(asked, ClientRules.roots(cluster), present.certificate());
+    boolean stays = next.certificate().equals(present.certificate());
+    if (!stays) {
+      requireSigner(cluster, asked, present, "current");
+    }
+    requireSigner(cluster, asked, next, stays && present.key().isEmpty() ? "current" : "desired");
+    try {
+      RootCertificate root = RootCertificate.parse(next.certificate());
+      String crossed =
+          stays || root.pem().equals(kept.signerCertPem()) ? "" : crossed(next, present, asked);
+      return new NextRoot(
+          new Cluster.RootRotation(
+              next.key(), root.pem(), crossed, "", JoinToken.createPair(root, random)),
+          root.tlsInfo());
+    } catch (GeneralSecurityException e) {
+      throw refused(NOT_CROSSED + e.getMessage());
+    }
+  }
+
+  private String crossed(Root next, Root present, CaConfig asked) throws GeneralSecurityException {
+    RootCertificate from = RootCertificate.parse(present.certificate());
+    RootCertificate to = RootCertificate.parse(next.certificate());
+    if (to.certificate().getPublicKey().equals(from.certificate().getPublicKey())) {
+      throw refused("Cannot update to a cert with an identical key");
+    }
+    if (next.key().isEmpty()) {
+      if (present.key().isEmpty()) {
+        throw refused("rotating from one external CA to a different external CA is not supported");
+      }
+      return authority(present).crossSign(to);
+    }
+    String crossed =
+        present.key().isEmpty()
+            ? crossedBy(ExternalRoot.of(from.pem(), asked, from.pem()), authority(next))
+            : authority(present).crossSign(to);
+    tryOut(authority(next), crossed, from);
+    return crossed;
+  }
+
+  private String crossedBy(ExternalRoot present, CertificateAuthority next)
+      throws GeneralSecurityException {
+    try {
+      return external.sign(present, CaOrder.crossSigned(next));
+    } catch (RejectedException e) {
+      throw new RejectedException(
+          new Rejection.ByStore(
+              Rejection.StoreCode.INTERNAL,
+              NOT_CROSSED
+                  + e.rejection().message()
+                  + "; it needs a profile \"CA\" that allows the extension 2.5.29.19"));
+    }
+  }
+
+  private CertificateAuthority authority(Root root) throws GeneralSecurityException {
+    return CertificateAuthority.of(root.certificate(), root.key(), clock);
+  }
+
+  /**
+   * @param known those that the swarm has: no answer shows their keys, so none need be sent. One
+   *     loses its key only to an external CA
+   */
+  private Root desired(CaConfig asked, List<Root> known, String presentPem) {
     String pem = asked.signingCaCert().orElse("");
     if (pem.isEmpty()) {
-      return CertificateAuthority.create(clock);
+      CertificateAuthority fresh = CertificateAuthority.create(clock);
+      return new Root(fresh.root().pem(), fresh.keyPem());
     }
     X509Certificate certificate = only(pem);
     String key = asked.signingCaKey().orElse("");
-    if (!key.isEmpty()) {
+    if (!key.isEmpty() || !ExternalRoot.of(pem, asked, presentPem).urls().isEmpty()) {
       return brought(certificate, key);
     }
     return known.stream()
-        .filter(held -> held.root().certificate().equals(certificate))
+        .filter(held -> only(held.certificate()).equals(certificate))
         .findFirst()
         .orElseThrow(
             () ->
                 refused(
-                    "the desired CA certificate needs its key (--ca-key): external certificate authorities are not supported"));
+                    "there must be at least one valid, reachable external CA corresponding to the desired CA certificate: without one it needs its key (--ca-key)"));
   }
 
   private static X509Certificate only(String pem) {
@@ -115,14 +214,17 @@ public final class Roots implements RootMaker {
     }
   }
 
-  private CertificateAuthority brought(X509Certificate certificate, String keyPem) {
+  private Root brought(X509Certificate certificate, String keyPem) {
     try {
       String pem = Pem.certificate(certificate);
       require(pem.length() <= LONGEST, "it is longer than " + LONGEST + " characters");
       requireRoot(certificate);
+      if (keyPem.isEmpty()) {
+        return new Root(pem, "");
+      }
       CertificateAuthority authority = CertificateAuthority.of(pem, keyPem, clock);
       tryOut(authority, "", authority.root());
-      return authority;
+      return new Root(pem, authority.keyPem());
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw refused("the desired CA certificate cannot be used: " + e.getMessage());
     }
@@ -161,7 +263,7 @@ public final class Roots implements RootMaker {
         key.pem(), signer.sign(key.request(), NOBODY, Duration.ZERO) + links, trusted.pem());
   }
 
-  private static void require(boolean holds, String otherwise) throws GeneralSecurityException {
+  static void require(boolean holds, String otherwise) throws GeneralSecurityException {
     if (!holds) {
       throw new GeneralSecurityException(otherwise);
     }

@@ -17,6 +17,8 @@ public interface AdmittingNode {
 
   CurrentManager current();
 
+  ExternalCaWatch externalCa();
+
   /** Says which certificates are valid. */
   InstantSource clock();
 

@@ -68,7 +68,8 @@ public final class LeaderAdmission implements Admission {
   public LeaderAdmission(AdmittingNode runtime) {
     this.runtime = runtime;
     this.seats = new LeaderSeats(runtime.current());
-    this.certificates = new LeaderCertificates(runtime.current(), runtime.clock());
+    this.certificates =
+        new LeaderCertificates(runtime.current(), runtime.clock(), runtime.externalCa());
   }
 
   @Override

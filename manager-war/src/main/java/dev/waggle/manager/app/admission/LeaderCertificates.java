@@ -2,7 +2,9 @@ package dev.waggle.manager.app.admission;
 
 import dev.waggle.dispatch.RenewRequest;
 import dev.waggle.manager.adapter.gate.access.KeyGuard;
+import dev.waggle.manager.adapter.security.CaOrder;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
+import dev.waggle.manager.adapter.security.ExternalRoot;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;
@@ -30,11 +32,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Signs the nodes' certificates, on the leader, and keeps in the state which they have. */
-public final class LeaderCertificates {
+final class LeaderCertificates {
   private final CurrentManager current;
   private final InstantSource clock;
+  private final ExternalCaWatch external;
 
-  public LeaderCertificates(CurrentManager current, InstantSource clock) {
+  LeaderCertificates(CurrentManager current, InstantSource clock, ExternalCaWatch external) {
+    this.external = external;
     this.current = current;
     this.clock = clock;
   }
@@ -43,13 +47,18 @@ public final class LeaderCertificates {
    * A certificate for the key in the request.
    *
    * @return PEM text
-   * @throws RejectedException if the request is unusable
+   * @throws RejectedException if the request is unusable; 503 if an external CA fails
    */
-  public String sign(Cluster cluster, String request, NodeId id, Role role) {
+  String sign(Cluster cluster, String request, NodeId id, Role role) {
+    Identity who = new Identity(id, role, cluster.id());
+    Optional<ExternalRoot> root = ExternalRoot.ofNodes(cluster);
     try {
+      if (root.isPresent()) {
+        return external.signer().signForNode(root.get(), CaOrder.node(request, who));
+      }
       return CertificateAuthority.of(
               cluster.bookkeeping().signerCertPem(), cluster.bookkeeping().signerKeyPem(), clock)
-          .sign(request, new Identity(id, role, cluster.id()), cluster.spec().nodeCertExpiry());
+          .sign(request, who, cluster.spec().nodeCertExpiry());
     } catch (GeneralSecurityException e) {
       throw new RejectedException(
           Rejection.invalidArgument("the certificate request is unusable: " + e.getMessage()));
@@ -76,6 +85,11 @@ public final class LeaderCertificates {
               "the certificate of node "
                   + node.id()
                   + " expired too long ago to be renewed: the node must leave the swarm and join it again"));
+    }
+    if (state.cluster().flatMap(ExternalRoot::ofNodes).isPresent() && !external.isAway()) {
+      // Paid first, or a node could have the CA sign without limit.
+      current.submitFor(
+          node.id(), WriteBudget.Cost.RENEWAL, (draft, context) -> Verdict.accepted(node.id()));
     }
     String next =
         sign(state.cluster().orElseThrow(), request.certificateRequest(), node.id(), node.role());
@@ -117,8 +131,11 @@ public final class LeaderCertificates {
   void noteEnds(Function<Node, IssuedCertificates> issued) {
     ClusterState state = current.stale();
     Instant now = clock.instant();
+    // A node that cannot be renewed is not late: its days count from the CA's return.
+    boolean away = external.isAway();
     Set<NodeId> ended =
         state.nodes().stream()
+            .filter(node -> !away || LateRenewal.isOver(state, node))
             .filter(node -> issued.apply(node).end().filter(now::isAfter).isPresent())
             .map(Node::id)
             .collect(Collectors.toSet());

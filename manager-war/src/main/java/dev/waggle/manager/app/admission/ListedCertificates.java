@@ -76,14 +76,15 @@ public final class ListedCertificates {
    * be wrong: as long as that lasts the state decides alone, for a leader that refused all nodes
    * would take them for dead.
    *
-   * @param ownIsValid whether this manager's own certificate is, by the same clock
+   * @param datesCount whether this manager's own certificate is valid by the same clock, and nodes
+   *     can renew
    */
-  public Certificates.Worth worth(X509Certificate shown, Instant now, BooleanSupplier ownIsValid) {
+  public Certificates.Worth worth(X509Certificate shown, Instant now, BooleanSupplier datesCount) {
     if (NodeCertificate.isValidAt(shown, now)) {
       return Certificates.Worth.VALID;
     }
     Certificates.Worth worth = worth(shown);
-    return worth == Certificates.Worth.ENDED && !ownIsValid.getAsBoolean()
+    return worth == Certificates.Worth.ENDED && !datesCount.getAsBoolean()
         ? Certificates.Worth.VALID
         : worth;
   }

@@ -2,9 +2,16 @@ package dev.waggle.manager.app.admission;
 
 import dev.waggle.manager.adapter.gate.access.Clients;
 import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.security.CaOrder;
 import dev.waggle.manager.adapter.security.ClientCertificates;
 import dev.waggle.manager.adapter.security.ClusterPortTls;
+import dev.waggle.manager.adapter.security.ExternalRoot;
+import dev.waggle.manager.adapter.security.ExternalSigner;
+import dev.waggle.manager.adapter.security.Identity;
+import dev.waggle.manager.adapter.security.IssuedCertificates;
+import dev.waggle.manager.adapter.security.NamedCertificate;
 import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.cluster.ClientCommands;
 import dev.waggle.manager.core.cluster.ClientIssuer;
@@ -23,6 +30,7 @@ import dev.waggle.model.object.RemoteClient;
 import dev.waggle.model.spec.Role;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -49,10 +57,18 @@ public final class RemoteClients implements Clients, ClientIssuer {
   private final CurrentManager manager;
   private final Supplier<Optional<NodeCertificate>> own;
   private final InstantSource clock;
+  private final ExternalSigner external;
+  private final NamedCertificate fetched;
   private final Map<ClusterPortTls, Optional<SSLContext>> contexts = new ConcurrentHashMap<>();
 
   public RemoteClients(
-      CurrentManager manager, Supplier<Optional<NodeCertificate>> own, InstantSource clock) {
+      CurrentManager manager,
+      Supplier<Optional<NodeCertificate>> own,
+      InstantSource clock,
+      ExternalSigner external,
+      Path directory) {
+    this.external = external;
+    this.fetched = new NamedCertificate(external, directory, clock);
     this.manager = manager;
     this.own = own;
     this.clock = clock;
@@ -69,20 +85,85 @@ public final class RemoteClients implements Clients, ClientIssuer {
     if (!request.hosts().stream().allMatch(ClusterPortTls::isHost)) {
       throw wrong("invalid Hosts: each must be a DNS name or an IP address, without a port");
     }
-    proposals.submit(ClientCommands.add(request, RemoteClient.digest(key.getEncoded())));
+    ClusterState before = proposals.read();
+    ClientRules.Root root =
+        ClientRules.roots(before.cluster().orElseThrow(RemoteClients::changed)).get(0);
+    // Before the write, so that a CA that fails leaves no client behind.
+    Optional<String> signed =
+        root.key().isEmpty()
+            ? Optional.of(signExternally(before, root, request, key))
+            : Optional.empty();
+    ClientRequest granted =
+        signed
+            .flatMap(pem -> IssuedCertificates.of(pem).end())
+            .map(end -> ClientCommands.atMost(request, Duration.between(clock.instant(), end)))
+            .orElse(request);
+    proposals.submit(ClientCommands.add(granted, RemoteClient.digest(key.getEncoded())));
     // This also tells the other managers of the commit, before the client can come to them.
     ClusterState state = proposals.read();
-    return state
-        .cluster()
-        .flatMap(cluster -> grant(state, cluster, request.name(), key))
-        .orElseThrow(
-            () ->
-                new RejectedException(
-                    Rejection.unavailable("the swarm's CA has just changed: try again")));
+    Cluster cluster = state.cluster().orElseThrow(RemoteClients::changed);
+    RemoteClient client =
+        ClientRules.named(cluster, request.name())
+            .filter(added -> ClientRules.rootOf(cluster, added).equals(Optional.of(root)))
+            .orElseThrow(RemoteClients::changed);
+    prepare();
+    fetched.await();
+    return new ClientGrant(
+        signed.orElseGet(() -> ClientCertificates.sign(client, key, cluster.id(), root)),
+        root.certificate(),
+        client.expiresAt(),
+        managers(state));
   }
 
-  private static Optional<ClientGrant> grant(
-      ClusterState state, Cluster cluster, String name, PublicKey key) {
+  private String signExternally(
+      ClusterState state, ClientRules.Root root, ClientRequest request, PublicKey key) {
+    Optional<String> fault = ClientCommands.fault(request);
+    if (fault.isPresent()) {
+      throw wrong(fault.get());
+    }
+    Cluster cluster = state.cluster().orElseThrow();
+    ExternalRoot signers = ExternalRoot.of(root.certificate(), cluster);
+    try {
+      CaOrder order =
+          CaOrder.client(
+              request.certificateRequest().orElse(""), key, request.name(), cluster.id());
+      // A host that the CA refuses would cost all clients the managers' certificates.
+      Identity self = own.get().orElseThrow(RemoteClients::changed).identity();
+      external.sign(
+          signers,
+          CaOrder.own(
+              NodeKey.generate(),
+              self,
+              state
+                  .nodes()
+                  .get(self.nodeId())
+                  .map(node -> hosts(node, request.hosts()))
+                  .orElse(request.hosts())));
+      return external.sign(signers, order);
+    } catch (GeneralSecurityException e) {
+      throw wrong("invalid CertificateRequest, which the external CA needs: " + e.getMessage());
+    }
+  }
+
+  /** Asks an external CA for what clients will want to see, before they come. Does not block. */
+  public void prepare() {
+    manager
+        .known()
+        .filter(state -> state.cluster().filter(RemoteClients::lacksKey).isPresent())
+        .ifPresent(state -> own.get().ifPresent(shown -> listener(state, shown, "localhost")));
+  }
+
+  private static boolean lacksKey(Cluster cluster) {
+    return cluster.bookkeeping().caKeyPem().isEmpty()
+        || cluster.bookkeeping().signerKeyPem().isEmpty();
+  }
+
+  private static RejectedException changed() {
+    return new RejectedException(
+        Rejection.unavailable("the swarm's CA has just changed: try again"));
+  }
+
+  private static Map<String, String> managers(ClusterState state) {
     Map<String, String> managers = new TreeMap<>();
     state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER)
@@ -91,17 +172,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
                 node.bookkeeping()
                     .clusterAddr()
                     .ifPresent(at -> managers.put(node.id().value(), at)));
-    return ClientRules.named(cluster, name)
-        .flatMap(
-            client ->
-                ClientRules.rootOf(cluster, client)
-                    .map(
-                        root ->
-                            new ClientGrant(
-                                ClientCertificates.sign(client, key, cluster.id(), root),
-                                root.certificate(),
-                                client.expiresAt(),
-                                managers)));
+    return managers;
   }
 
   private static RejectedException wrong(String message) {
@@ -146,12 +217,18 @@ public final class RemoteClients implements Clients, ClientIssuer {
    * This manager's certificate for the console, with its own names and these; empty on a worker.
    */
   public Optional<ClusterPortTls> named(List<String> further) {
+    // The first call may begin a fetch, and the console's link names what the browser will see.
+    namedNow(further).ifPresent(any -> fetched.await());
+    return namedNow(further);
+  }
+
+  private Optional<ClusterPortTls> namedNow(List<String> further) {
     return manager
         .known()
         .flatMap(state -> own.get().flatMap(shown -> named(state, shown, further)));
   }
 
-  private static Optional<ClusterPortTls> listener(
+  private Optional<ClusterPortTls> listener(
       ClusterState state, NodeCertificate shown, String address) {
     List<RemoteClient> clients =
         state.cluster().map(one -> one.bookkeeping().clients()).orElse(List.of());
@@ -160,18 +237,25 @@ public final class RemoteClients implements Clients, ClientIssuer {
     return clients.isEmpty() ? Optional.empty() : named(state, shown, hosts);
   }
 
-  private static Optional<ClusterPortTls> named(
+  private Optional<ClusterPortTls> named(
       ClusterState state, NodeCertificate shown, List<String> further) {
     Optional<Cluster> cluster = state.cluster();
     Optional<Node> self = state.nodes().get(shown.identity().nodeId());
     if (cluster.isEmpty() || self.isEmpty()) {
       return Optional.empty();
     }
+    List<String> hosts = hosts(self.get(), further);
+    NodeCertificate best =
+        lacksKey(cluster.get()) ? fetched.of(cluster.get(), shown, hosts) : shown;
+    return Optional.of(new ClusterPortTls(best, ClientRules.roots(cluster.get()), hosts));
+  }
+
+  private static List<String> hosts(Node self, List<String> further) {
     List<String> hosts = new ArrayList<>(further);
     // Loopback is for a client behind a tunnel.
-    hosts.addAll(List.of(self.get().hostname(), "localhost", "127.0.0.1"));
-    self.get().bookkeeping().clusterAddr().map(Addressing::host).ifPresent(hosts::add);
-    return Optional.of(new ClusterPortTls(shown, ClientRules.roots(cluster.get()), hosts));
+    hosts.addAll(List.of(self.hostname(), "localhost", "127.0.0.1"));
+    self.bookkeeping().clusterAddr().map(Addressing::host).ifPresent(hosts::add);
+    return hosts;
   }
 
   private Optional<SSLContext> context(ClusterPortTls listener) {

@@ -9,9 +9,8 @@ import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.NetworkRules;
-import dev.waggle.manager.adapter.security.CertificateAuthority;
+import dev.waggle.manager.adapter.security.ExternalRoot;
 import dev.waggle.manager.adapter.security.Identity;
-import dev.waggle.manager.adapter.security.JoinToken;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.app.manager.LeaderContext;
@@ -31,16 +30,12 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
-import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks a {@code swarm init}, and prepares a new swarm's CA, identity and first entries. */
 final class InitRequests {
-  private static final SecureRandom RANDOM = new SecureRandom();
 
   private final NodeRuntime runtime;
   private final NodeAddresses addresses;
@@ -54,7 +49,7 @@ final class InitRequests {
     Listeners listeners = addresses.forInit(request);
     NewCluster.Addresses networks = networks(request);
     Availability availability = NodeAvailability.parse(request.availability());
-    CertificateAuthority authority =
+    NewCluster.Authority authority =
         new Roots(runtime.clock())
             .first(request.spec().flatMap(ClusterSpec::caConfig).orElse(CaConfig.DEFAULT));
     NodeIdentity identity = identity(listeners);
@@ -65,7 +60,7 @@ final class InitRequests {
                 identity.clusterId(),
                 request.spec(),
                 networks,
-                stored(authority),
+                authority,
                 node(identity, availability, credentials)));
     Optional<String> unlockKey = unlockKey(request);
     return new NodeRequest.Found(
@@ -82,15 +77,6 @@ final class InitRequests {
             .filter(asked -> !asked.isEmpty())
             .map(any -> addresses.forInit(request)),
         unlockKey(request).map(Autolock::switchOn));
-  }
-
-  /** A new CA as the state keeps it, with new join tokens. */
-  static NewCluster.Authority stored(CertificateAuthority authority) {
-    return new NewCluster.Authority(
-        authority.keyPem(),
-        authority.root().pem(),
-        authority.root().tlsInfo(),
-        JoinToken.createPair(authority.root(), RANDOM));
   }
 
   private static NewNode node(
@@ -137,23 +123,19 @@ final class InitRequests {
         Place.NONE);
   }
 
-  private static NodeCredentials credentials(
-      CertificateAuthority authority, NodeIdentity identity, SwarmInitRequest request) {
+  private NodeCredentials credentials(
+      NewCluster.Authority authority, NodeIdentity identity, SwarmInitRequest request) {
     NodeKey key = NodeKey.generate();
-    Duration lifetime =
-        request
-            .spec()
-            .map(spec -> spec.nodeCertExpiry())
-            .orElse(CertificateAuthority.DEFAULT_NODE_LIFETIME);
-    try {
-      String certificate =
-          authority.sign(
-              key.request(),
-              new Identity(identity.nodeId(), Role.MANAGER, identity.clusterId()),
-              lifetime);
-      return new NodeCredentials(certificate, key.pem(), authority.root().pem());
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("cannot sign the first certificate: " + e.getMessage(), e);
-    }
+    ClusterSpec spec = request.spec().orElse(ClusterSpec.DEFAULT);
+    String root = authority.certPem();
+    String certificate =
+        new Roots(runtime.clock())
+            .signFounder(
+                ExternalRoot.of(root, spec.caConfig().orElse(CaConfig.DEFAULT), root),
+                authority.keyPem(),
+                key,
+                new Identity(identity.nodeId(), Role.MANAGER, identity.clusterId()),
+                spec.nodeCertExpiry());
+    return new NodeCredentials(certificate, key.pem(), root);
   }
 }

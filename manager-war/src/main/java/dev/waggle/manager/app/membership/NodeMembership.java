@@ -9,6 +9,7 @@ import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.ReloadableTls;
+import dev.waggle.manager.app.admission.ExternalCaWatch;
 import dev.waggle.manager.app.admission.LeaderAdmission;
 import dev.waggle.manager.app.admission.RemoteClients;
 import dev.waggle.manager.app.backup.Backups;
@@ -55,6 +56,7 @@ public final class NodeMembership implements AutoCloseable {
   private final NodeLoop loop;
   private final NodeLifecycle lifecycle;
   private final Backups backups;
+  private final RemoteClients clients;
 
   /**
    * What the node's options say.
@@ -81,6 +83,13 @@ public final class NodeMembership implements AutoCloseable {
       InstantSource clock) {
     this.runtime = new NodeRuntime(home, gate, clock, this::restoreWarnings);
     this.admission = new LeaderAdmission(runtime);
+    this.clients =
+        new RemoteClients(
+            runtime.current(),
+            runtime::shown,
+            clock,
+            runtime.externalCa().signer(),
+            home.directory());
     this.logs = new ManagerStart(runtime, history, options.acceptCut(), this::stateChanged);
     JoinClient client = new JoinClient(clock, CALL);
     this.poll = new ManagerPoll(manager -> client.life(runtime.heldTls(), manager.addr()));
@@ -104,6 +113,7 @@ public final class NodeMembership implements AutoCloseable {
 
   private void stateChanged() {
     loop.tell(new NodeEvent.StateChanged());
+    clients.prepare();
   }
 
   private final class RejoinOwner implements Rejoin.Owner {
@@ -127,6 +137,8 @@ public final class NodeMembership implements AutoCloseable {
   /** Periodic work that changes no state of this node. What throws would not be scheduled again. */
   private void keepUp() {
     try {
+      runtime.externalCa().poll();
+      clients.prepare();
       backups.poll();
       admission.noteExpired();
     } catch (RuntimeException | Error e) {
@@ -179,9 +191,13 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.serverTls();
   }
 
-  /** Makes what serves clients on other machines. */
-  public RemoteClients newClients() {
-    return new RemoteClients(runtime.current(), runtime::shown, runtime.clock());
+  /** What serves clients on other machines. */
+  public RemoteClients clients() {
+    return clients;
+  }
+
+  public ExternalCaWatch externalCa() {
+    return runtime.externalCa();
   }
 
   /** For requests to other managers. */

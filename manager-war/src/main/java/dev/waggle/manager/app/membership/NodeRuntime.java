@@ -8,11 +8,13 @@ import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.EndedRule;
+import dev.waggle.manager.adapter.security.ExternalSigner;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.PeerRule;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.app.admission.AdmittingNode;
+import dev.waggle.manager.app.admission.ExternalCaWatch;
 import dev.waggle.manager.app.admission.ListedCertificates;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.app.manager.PeerHttp;
@@ -49,6 +51,7 @@ final class NodeRuntime implements AdmittingNode {
   private final CurrentManager current;
   private final ManagerLock lock;
   private final SpaceWatch space;
+  private final ExternalCaWatch externalCa;
   private final EventJournal events;
   private final Supplier<List<String>> restoreWarnings;
   private final ListedCertificates listed = new ListedCertificates();
@@ -77,6 +80,10 @@ final class NodeRuntime implements AdmittingNode {
     this.lock = new ManagerLock(home, current);
     this.space = new SpaceWatch(home.directory(), current);
     this.events = new EventJournal(clock);
+    this.externalCa =
+        new ExternalCaWatch(
+            () -> current().known().flatMap(ClusterState::cluster),
+            new ExternalSigner(this::shown, clock));
   }
 
   LocalStatus status() {
@@ -92,6 +99,7 @@ final class NodeRuntime implements AdmittingNode {
     return shown
         .withWarnings(shown.nodeId().isPresent() ? restoreWarnings.get() : List.of())
         .withWarnings(lock.warning().stream().toList())
+        .withWarnings(externalCa.warnings())
         .withWarnings(space.warnings());
   }
 
@@ -122,6 +130,11 @@ final class NodeRuntime implements AdmittingNode {
   /** The other managers' cluster ports. */
   PeerHttp peers() {
     return peers;
+  }
+
+  @Override
+  public ExternalCaWatch externalCa() {
+    return externalCa;
   }
 
   @Override

@@ -9,11 +9,12 @@ import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.Addresses;
 import dev.waggle.manager.adapter.node.Addressing;
+import dev.waggle.manager.adapter.security.ExternalRoot;
+import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.adapter.security.Roots;
-import dev.waggle.manager.app.admission.LeaderCertificates;
 import dev.waggle.manager.app.backup.OldSwarm;
 import dev.waggle.manager.app.manager.LeaderContext;
 import dev.waggle.manager.core.backup.Rehearsal;
@@ -68,7 +69,7 @@ final class RestoreRequests {
         restored
             .managerAt(listeners.advertise())
             .orElseGet(() -> new NodeId(LeaderContext.randomId()));
-    NodeCredentials credentials = credentials(backup.cluster().orElseThrow(), id);
+    NodeCredentials credentials = credentials(backup.cluster().orElseThrow(), id, request);
     OldSwarm old =
         new OldSwarm(backup, id, new RestoreClient(runtime.tls(NodeCertificate.of(credentials))));
     refuseIf(old.refusal());
@@ -101,9 +102,9 @@ final class RestoreRequests {
     Rehearsal rehearsal =
         new Rehearsal(
             new ClusterId(LeaderContext.randomId()),
-            InitRequests.stored(new Roots(runtime.clock()).first(CaConfig.DEFAULT)));
+            new Roots(runtime.clock()).first(CaConfig.DEFAULT));
     RestoredState copy = rehearsal.detach(real, context);
-    NodeCredentials credentials = credentials(copy.backup().cluster().orElseThrow(), id);
+    NodeCredentials credentials = credentials(copy.backup().cluster().orElseThrow(), id, request);
     Epoch epoch = runtime.facts().freshEpoch(copy.epoch(List.of(), context.wallClock()));
     NewNode self = node(copy.backup(), id, credentials, listeners);
     ClusterState state =
@@ -182,13 +183,26 @@ final class RestoreRequests {
   }
 
   /** A backup holds no node's key, so its age does not matter: the CA signs a new one. */
-  private NodeCredentials credentials(Cluster cluster, NodeId id) {
+  private NodeCredentials credentials(Cluster cluster, NodeId id, RestoreRequest request) {
     NodeKey key = NodeKey.generate();
-    String certificate =
-        new LeaderCertificates(runtime.current(), runtime.clock())
-            .sign(cluster, key.request(), id, Role.MANAGER);
-    return new NodeCredentials(
-        certificate + cluster.bookkeeping().links(), key.pem(), cluster.bookkeeping().caCertPem());
+    Cluster.Bookkeeping kept = cluster.bookkeeping();
+    ExternalRoot root = ExternalRoot.of(kept.signerCertPem(), cluster);
+    try {
+      String certificate =
+          new Roots(runtime.clock())
+              .signFounder(
+                  root.at(request.externalCa().map(List::of).orElse(root.urls())),
+                  kept.signerKeyPem(),
+                  key,
+                  new Identity(id, Role.MANAGER, cluster.id()),
+                  cluster.spec().nodeCertExpiry());
+      return new NodeCredentials(certificate + kept.links(), key.pem(), kept.caCertPem());
+    } catch (RejectedException e) {
+      throw new RejectedException(
+          Rejection.unavailable(
+              e.rejection().message()
+                  + ". A restore needs a CA of the swarm's root that asks for no client certificate: start it, or name another with --external-ca URL"));
+    }
   }
 
   private static NodeIdentity identity(

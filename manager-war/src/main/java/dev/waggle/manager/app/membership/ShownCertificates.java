@@ -14,7 +14,13 @@ record ShownCertificates(NodeRuntime runtime) implements Certificates {
   @Override
   public Worth of(X509Certificate shown) {
     Instant now = runtime.clock().instant();
-    return runtime.listed().worth(shown, now, () -> runtime.certificate().isValidAt(now));
+    // While nobody can renew, a listed key counts whatever its dates.
+    return runtime
+        .listed()
+        .worth(
+            shown,
+            now,
+            () -> runtime.certificate().isValidAt(now) && !runtime.externalCa().isAway());
   }
 
   @Override

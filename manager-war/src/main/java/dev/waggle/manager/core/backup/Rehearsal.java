@@ -45,7 +45,12 @@ public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
             .rootRotation(Optional.empty())
             .clients(List.of())
             .build();
-    return real.answered() // without a signing key in its spec
+    return real.withSpec(
+            real.spec()
+                .withCaConfig(
+                    real.spec()
+                        .caConfig()
+                        .map(ca -> ca.withoutSigningKey().withExternalCas(Optional.empty()))))
         .withId(id)
         .withVersion(Version.NONE)
         .withTlsInfo(authority.tlsInfo())

@@ -90,7 +90,20 @@ public final class ClientCommands {
                 }));
   }
 
-  private static Optional<String> fault(ClientRequest request) {
+  /** The request with no longer a lifetime than its certificate has. */
+  public static ClientRequest atMost(ClientRequest request, Duration left) {
+    return request.lifetime().orElse(USUAL).compareTo(left) <= 0
+        ? request
+        : new ClientRequest(
+            request.name(),
+            request.publicKey(),
+            Optional.of(left),
+            request.hosts(),
+            request.certificateRequest());
+  }
+
+  /** What is wrong with the request in any swarm. */
+  public static Optional<String> fault(ClientRequest request) {
     if (!request.name().matches(RemoteClient.NAME)) {
       return Optional.of(
           "invalid Name: up to 63 letters, digits and _.-, beginning with a letter or a digit");

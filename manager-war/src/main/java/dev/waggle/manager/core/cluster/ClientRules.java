@@ -61,7 +61,9 @@ public final class ClientRules {
     return rootOf(cluster, client).isPresent() ? State.VALID : State.SUPERSEDED;
   }
 
-  /** A root certificate and its key, as PEM text. */
+  /**
+   * A root certificate and its key, as PEM text. The key is empty if only an external CA has it.
+   */
   public record Root(String certificate, String key) {
     String digest() {
       return RemoteClient.digest(certificate.getBytes(UTF_8));

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.cluster;
 
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.network.PredefinedNetworks;
@@ -27,7 +28,7 @@ public final class ClusterCommands {
    * Writes the cluster object and its first node. Done once; a second time it changes nothing, so
    * that a founder that was killed in between can repeat it.
    *
-   * @throws RejectedException when the spec is faulty, or asks for what is not supported
+   * @throws RejectedException when the spec is faulty
    */
   public static Command<ClusterId> found(NewCluster founded) {
     founded.spec().ifPresent(ClusterSpecs::checkInitial);
@@ -39,7 +40,7 @@ public final class ClusterCommands {
    *
    * @param version that the client read
    * @param sent the whole new spec
-   * @throws RejectedException when the spec is faulty, or asks for what is not supported
+   * @throws RejectedException when the spec is faulty
    */
   public static Command<ClusterId> update(long version, ClusterSpec sent, TokenRotation rotation) {
     ClusterSpecs.check(sent);
@@ -122,7 +123,13 @@ public final class ClusterCommands {
     if (cannotLock.isPresent()) {
       return Verdict.refused(cannotLock.get());
     }
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
+    if (!sent.externalCas().isEmpty() && cluster.spec().externalCas().isEmpty()) {
+      Optional<Rejection> tooOld = OlderNodes.requireExternalCa(draft, context);
+      if (tooOld.isPresent()) {
+        return Verdict.refused(tooOld.get());
+      }
+    }
+    Cluster.Bookkeeping kept = cluster.bookkeeping().withFormat(Features.format(draft.state()));
     JoinTokens tokens =
         new JoinTokens(
             rotation.worker() ? rotated(kept.workerToken(), context) : kept.workerToken(),

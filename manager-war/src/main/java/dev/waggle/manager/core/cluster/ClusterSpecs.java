@@ -9,12 +9,12 @@ import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.cluster.DispatcherConfig;
 import dev.waggle.model.spec.cluster.EncryptionConfig;
+import dev.waggle.model.spec.cluster.ExternalCa;
 import dev.waggle.model.spec.cluster.OrchestrationConfig;
 import dev.waggle.model.spec.cluster.RaftSettings;
 import dev.waggle.model.spec.cluster.TaskDefaults;
 import dev.waggle.model.validation.SpecValidator;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,18 +27,12 @@ final class ClusterSpecs {
   private ClusterSpecs() {}
 
   /**
-   * Ends a request whose spec is faulty or asks for what is not supported.
+   * Ends a request whose spec is faulty.
    *
    * @throws RejectedException with the first reason
    */
   static void check(ClusterSpec spec) {
     SpecFaults.refuse(SpecValidator.cluster(spec));
-
-    CaConfig ca = spec.caConfig().orElse(CaConfig.DEFAULT);
-    if (!ca.externalCas().orElse(List.of()).isEmpty()) {
-      throw unsupported(
-          "external certificate authorities are not supported: managers sign certificates themselves, so that a swarm recovers without another service; bring your own root with \"docker swarm ca --rotate --ca-cert FILE --ca-key FILE\"");
-    }
   }
 
   /**
@@ -59,10 +53,6 @@ final class ClusterSpecs {
       }
       throw e;
     }
-  }
-
-  private static RejectedException unsupported(String text) {
-    return new RejectedException(new Rejection.ByStore(StoreCode.UNIMPLEMENTED, text));
   }
 
   /** At init: what is left out or zero gets the default. */
@@ -140,10 +130,20 @@ final class ClusterSpecs {
   private static CaConfig ca(ClusterSpec spec, Optional<Duration> expiry) {
     return new CaConfig(
         expiry,
-        Optional.empty(),
+        Optional.of(spec.externalCas().stream().map(ClusterSpecs::stored).toList())
+            .filter(all -> !all.isEmpty()),
         Optional.empty(),
         Optional.empty(),
         spec.caConfig().flatMap(CaConfig::forceRotate).filter(count -> count != 0),
+        Extra.NONE);
+  }
+
+  private static ExternalCa stored(ExternalCa sent) {
+    return new ExternalCa(
+        Optional.of("cfssl"),
+        sent.url(),
+        sent.options().filter(all -> !all.isEmpty()),
+        Optional.of(sent.caCert().orElse("")),
         Extra.NONE);
   }
 

@@ -4,12 +4,14 @@ import dev.waggle.manager.core.cluster.NewCluster.Addresses;
 import dev.waggle.manager.core.cluster.NewCluster.Authority;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Features;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.NodeStatus;
 import dev.waggle.model.spec.NodeSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,22 +25,25 @@ final class NewObjects {
 
   static Cluster cluster(NewCluster founded, DecisionContext context) {
     Addresses addresses = founded.addresses().orDefault();
+    ClusterSpec spec = ClusterSpecs.initial(founded.spec());
     return new Cluster(
         founded.id(),
         Version.NONE,
         context.wallClock(),
         context.wallClock(),
-        ClusterSpecs.initial(founded.spec()),
+        spec,
         founded.authority().tlsInfo(),
         false,
         addresses.pool(),
         addresses.subnetSize(),
         addresses.dataPathPort(),
         Optional.of(founded.authority().tokens()),
-        bookkeeping(founded.authority()));
+        bookkeeping(
+            founded.authority(),
+            spec.externalCas().isEmpty() ? Features.BASE_FORMAT : Feature.EXTERNAL_CA.format()));
   }
 
-  private static Cluster.Bookkeeping bookkeeping(Authority authority) {
+  private static Cluster.Bookkeeping bookkeeping(Authority authority, long format) {
     return new Cluster.Bookkeeping(
         authority.keyPem(),
         authority.certPem(),
@@ -48,7 +53,7 @@ final class NewObjects {
         Optional.empty(),
         0,
         FIRST_EPOCH,
-        Features.BASE_FORMAT,
+        format,
         RaftIds.FIRST + 1,
         Map.of(),
         Cluster.Settings.DEFAULT,

@@ -2,10 +2,12 @@ package dev.waggle.manager.core.cluster;
 
 import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.NodeNames;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Cluster;
@@ -74,6 +76,16 @@ public final class OlderNodes {
             Rejection.failedPrecondition(
                 "this node's version cannot read the swarm's state: upgrade it, or join as a worker"));
       }
+      if (readsFormat.orElse(0) < Feature.EXTERNAL_CA.format()
+          && draft
+              .state()
+              .cluster()
+              .filter(one -> !one.spec().externalCas().isEmpty())
+              .isPresent()) {
+        return Verdict.refused(
+            Rejection.failedPrecondition(
+                "this swarm has an external CA, which this node's version does not support: upgrade it"));
+      }
       return admission
           .decide(draft, context)
           .then(
@@ -87,6 +99,26 @@ public final class OlderNodes {
                         return Verdict.accepted(admitted);
                       }));
     };
+  }
+
+  /**
+   * Workers count too: an older one misreads the dates that such a CA writes, and may renew without
+   * end.
+   */
+  static Optional<Rejection> requireExternalCa(Draft draft, DecisionContext context) {
+    List<Node> older =
+        draft.state().nodes().stream()
+            .filter(
+                node ->
+                    !node.supports(Feature.EXTERNAL_CA)
+                        && !node.id().value().equals(context.leaderNode()))
+            .toList();
+    return older.isEmpty()
+        ? Features.require(draft, context, Feature.EXTERNAL_CA)
+        : Optional.of(
+            Rejection.failedPrecondition(
+                "an external CA needs a version that supports it on every node: upgrade and start, or remove "
+                    + NodeNames.of(older)));
   }
 
   /** Whether the version that the node last reported can read the state. */

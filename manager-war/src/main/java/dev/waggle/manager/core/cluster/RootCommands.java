@@ -39,12 +39,10 @@ public final class RootCommands {
     }
     CaConfig asked = sent.caConfig().orElse(CaConfig.DEFAULT);
     if (asked.signingCaCert().orElse("").isEmpty() && forced(sent) == forced(read.spec())) {
+      maker.requireSigners(read, asked);
       return update;
     }
-    NextRoot next = maker.next(read.bookkeeping(), asked);
-    if (next.rotation().caCertPem().equals(read.bookkeeping().signerCertPem())) {
-      return update;
-    }
+    NextRoot next = maker.next(read, asked);
     return Command.of(
         ClusterId::new,
         (draft, context) -> {
@@ -74,6 +72,11 @@ public final class RootCommands {
   }
 
   private static Verdict<ClusterId> begin(Cluster cluster, NextRoot next, Draft draft) {
+    Cluster.Bookkeeping kept = withKey(cluster.bookkeeping(), next.rotation());
+    if (next.rotation().caCertPem().equals(kept.signerCertPem())) {
+      draft.put(cluster.withBookkeeping(kept));
+      return Verdict.accepted(cluster.id());
+    }
     List<Node> older = older(draft.state());
     if (!older.isEmpty()) {
       return Verdict.refused(
@@ -82,19 +85,44 @@ public final class RootCommands {
                   + NodeNames.of(older)
                   + "; upgrade or remove them"));
     }
-    Cluster.Bookkeeping kept = cluster.bookkeeping();
+
     // Nodes that have not followed the rotation before this one still need its bridge.
     RootRotation rotation =
         next.rotation()
             .withBridgeCertPem(kept.rootRotation().map(RootRotation::bridgeCertPem).orElse(""));
     draft.put(
         cluster
+            .withSpec(pinned(cluster.spec(), kept.caCertPem()))
             .withRootRotationInProgress(true)
             .withTlsInfo(next.shown().trusting(kept.caCertPem()))
             .withBookkeeping(
                 kept.withRootRotation(Optional.of(rotation))
                     .withLastForcedRotation(forced(cluster.spec()))));
     return Verdict.accepted(cluster.id());
+  }
+
+  /** A root that the swarm has gets its key, or leaves it to an external CA, without a rotation. */
+  private static Cluster.Bookkeeping withKey(Cluster.Bookkeeping kept, RootRotation given) {
+    String root = given.caCertPem();
+    return kept.withCaKeyPem(root.equals(kept.caCertPem()) ? given.caKeyPem() : kept.caKeyPem())
+        .withRootRotation(
+            kept.rootRotation()
+                .map(
+                    next ->
+                        root.equals(next.caCertPem())
+                            ? next.withCaKeyPem(given.caKeyPem())
+                            : next));
+  }
+
+  /** An external CA that names no root would else be asked to sign for the next one. */
+  private static ClusterSpec pinned(ClusterSpec spec, String rootPem) {
+    return spec.withCaConfig(
+        spec.caConfig()
+            .map(
+                ca ->
+                    ca.withExternalCas(
+                        ca.externalCas()
+                            .map(all -> all.stream().map(one -> one.orFor(rootPem)).toList()))));
   }
 
   /** A worker that is joining has said nothing yet, and is waited for. A manager might lead. */

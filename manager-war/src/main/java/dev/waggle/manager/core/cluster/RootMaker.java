@@ -5,7 +5,6 @@ import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.cluster.CaConfig;
 
 /** Port: the cryptography with which a root rotation begins. Runs on the request's thread. */
-@FunctionalInterface
 public interface RootMaker {
 
   /**
@@ -21,5 +20,13 @@ public interface RootMaker {
    *
    * @throws dev.waggle.manager.core.decision.RejectedException 400 if what they bring is unusable
    */
-  NextRoot next(Cluster.Bookkeeping present, CaConfig asked);
+  NextRoot next(Cluster present, CaConfig asked);
+
+  /**
+   * For settings that keep the roots.
+   *
+   * @throws dev.waggle.manager.core.decision.RejectedException 400 if they leave a root with
+   *     neither its key nor an external CA
+   */
+  void requireSigners(Cluster present, CaConfig asked);
 }

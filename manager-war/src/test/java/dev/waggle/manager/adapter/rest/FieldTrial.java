@@ -35,7 +35,6 @@ import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
@@ -60,7 +59,8 @@ import java.util.Set;
 final class FieldTrial {
   private static final String WEB = "web";
   private static final Roots ROOTS = new Roots(InstantSource.system());
-  private static final CertificateAuthority ROOT = ROOTS.first(CaConfig.DEFAULT);
+  private static final CertificateAuthority ROOT =
+      CertificateAuthority.create(InstantSource.system());
   private static final String MACHINE =
       """
       {"Platform":{"Architecture":"x86_64","OS":"linux"},

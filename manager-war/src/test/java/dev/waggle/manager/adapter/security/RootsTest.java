@@ -96,7 +96,7 @@ class RootsTest {
     assertThat(swarm.cluster().rootRotationInProgress()).isFalse();
     assertThat(swarm.cluster().tlsInfo().trustRoot()).isEqualTo(asked.signingCaCert());
     assertThat(swarm.cluster().joinTokens()).isNotEqualTo(before.joinTokens());
-    assertThat(asked.signingCaCert()).contains(RotatingSwarm.ROOTS.first(asked).root().pem());
+    assertThat(asked.signingCaCert()).contains(RotatingSwarm.ROOTS.first(asked).certPem());
   }
 
   @ParameterizedTest

@@ -21,26 +21,20 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.security.GeneralSecurityException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 
 /** A swarm's state with a real authority, and the commands of a root rotation. */
 final class RotatingSwarm {
-  static final Roots ROOTS = new Roots(Swarm.CLOCK);
+  static final ExternalSigner SIGNER =
+      new ExternalSigner(new Cfssl(Optional::empty, Duration.ofMinutes(1)), Swarm.CLOCK);
+  static final Roots ROOTS = new Roots(Swarm.CLOCK, SIGNER);
   static final NodeId FOUNDER = Clusters.nodeId("founder");
 
   final CommandRunner runner = new CommandRunner();
 
   RotatingSwarm() {
-    CertificateAuthority first = ROOTS.first(CaConfig.DEFAULT);
-    RootCertificate root = first.root();
-    NewCluster.Authority authority =
-        new NewCluster.Authority(
-            first.keyPem(),
-            root.pem(),
-            root.tlsInfo(),
-            JoinToken.createPair(root, new SecureRandom()));
+    NewCluster.Authority authority = ROOTS.first(CaConfig.DEFAULT);
     runner.done(
         ClusterCommands.found(
             new NewCluster(

@@ -8,12 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
-import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.session.SignIn;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.object.ConsoleRole;
-import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.testing.FreePorts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -47,7 +45,7 @@ class ConsoleCertificateTest {
   }
 
   private static CertificateAuthority selfSigned() {
-    return new Roots(InstantSource.system()).first(CaConfig.DEFAULT);
+    return CertificateAuthority.create(InstantSource.system());
   }
 
   private void install(CertificateAuthority certificate, CertificateAuthority key)

@@ -23,6 +23,7 @@ import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.cluster.CaConfig;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -73,9 +74,7 @@ class MachineProbesTest {
     NodeKey key = NodeKey.generate();
     String signed =
         authority.sign(
-            key.request(),
-            new Identity(node, Role.MANAGER, CLUSTER),
-            CertificateAuthority.DEFAULT_NODE_LIFETIME);
+            key.request(), new Identity(node, Role.MANAGER, CLUSTER), CaConfig.DEFAULT_EXPIRY);
     return new ReloadableTls(
             NodeCertificate.of(key.pem(), signed, authority.root().pem()), InstantSource.system())
         .context(PeerRule.MANAGER);

@@ -24,7 +24,8 @@ class ClientCommandsTest {
   private final CommandRunner runner = ClusterCommandsTest.founded();
 
   private static Command<String> add(String name, String key, String... hosts) {
-    return ClientCommands.add(new ClientRequest(name, "", Optional.empty(), List.of(hosts)), key);
+    return ClientCommands.add(
+        new ClientRequest(name, "", Optional.empty(), List.of(hosts), Optional.empty()), key);
   }
 
   private Cluster cluster() {
@@ -139,7 +140,8 @@ class ClientCommandsTest {
   })
   void what_cannot_be_is_refused(String name, int days, String host, String why) {
     ClientRequest request =
-        new ClientRequest(name, "", Optional.of(Duration.ofDays(days)), List.of(host));
+        new ClientRequest(
+            name, "", Optional.of(Duration.ofDays(days)), List.of(host), Optional.empty());
     assertThat(runner.refused(() -> ClientCommands.add(request, "k"))).startsWith(why);
   }
 }

@@ -5,6 +5,7 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Driver;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -57,6 +58,10 @@ public record ClusterSpec(
         .flatMap(CaConfig::nodeCertExpiry)
         .filter(d -> !d.isZero())
         .orElse(CaConfig.DEFAULT_EXPIRY);
+  }
+
+  public List<ExternalCa> externalCas() {
+    return caConfig.flatMap(CaConfig::externalCas).orElse(List.of());
   }
 
   /** For the tasks of services that name none. */

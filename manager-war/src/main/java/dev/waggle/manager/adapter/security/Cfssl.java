@@ -1,0 +1,133 @@
+package dev.waggle.manager.adapter.security;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.HttpCalls;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpTimeoutException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** The {@code sign} endpoint of CFSSL's API, over mutual TLS. Calls block. Thread-safe. */
+final class Cfssl {
+  private static final int MOST_BYTES = 256 << 10;
+
+  private final Supplier<Optional<NodeCertificate>> own;
+  private final Duration limit;
+  private Optional<Client> last = Optional.empty();
+
+  private record Client(String roots, Optional<NodeCertificate> shown, HttpCalls calls) {}
+
+  private record Answer(boolean success, Optional<Result> result, List<Fault> errors) {}
+
+  private record Result(String certificate) {}
+
+  private record Fault(String message) {}
+
+  /**
+   * @param own shown to a CA that asks for a certificate
+   */
+  Cfssl(Supplier<Optional<NodeCertificate>> own, Duration limit) {
+    this.own = own;
+    this.limit = limit;
+  }
+
+  /** The text that the CA gives as the certificate, unchecked. */
+  String sign(ExternalRoot root, String url, CaOrder order) throws IOException {
+    HttpAnswer got =
+        send(
+            root,
+            url,
+            HttpRequest.newBuilder()
+                .header("Content-Type", "application/json")
+                .POST(
+                    HttpRequest.BodyPublishers.ofByteArray(
+                        EngineJson.api().toJsonBytes(order.body()))));
+    String nonsense = "its answer (status " + got.status() + ") is not that of /api/v1/cfssl/sign";
+    try {
+      Answer answer = EngineJson.api().fromJson(got.body(), Answer.class);
+      if (got.isSuccess() && answer.success() && answer.result().isPresent()) {
+        return answer.result().get().certificate();
+      }
+      throw new IOException(
+          answer.errors().isEmpty() ? nonsense : "it refuses: " + answer.errors().get(0).message());
+    } catch (MalformedJsonException e) {
+      throw new IOException(nonsense, e);
+    }
+  }
+
+  /** Whether it is there. This signs nothing: CFSSL answers 405. */
+  boolean answers(ExternalRoot root, String url) {
+    try {
+      return send(root, url, HttpRequest.newBuilder()).status() < 502;
+    } // from there on, a proxy's
+    catch (IOException e) {
+      return false;
+    }
+  }
+
+  private HttpAnswer send(ExternalRoot root, String url, HttpRequest.Builder request)
+      throws IOException {
+    try {
+      return client(root).send(request.uri(URI.create(url)).build(), limit);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the request was cancelled", e);
+    } catch (IllegalArgumentException e) {
+      throw new IOException("expected a URL such as https://HOST:PORT/api/v1/cfssl/sign", e);
+    } catch (HttpTimeoutException e) {
+      throw new IOException("no answer within " + limit.toSeconds() + " s", e);
+    } catch (ConnectException e) {
+      throw new IOException("cannot connect", e);
+    } catch (IOException | GeneralSecurityException e) {
+      String why = ManagerCall.reason(e);
+      throw new IOException(
+          why.matches("PKIX path (building.*|.*signature check failed)")
+              ? "its TLS certificate is not signed by the root that it signs for"
+              : why + " (does each side accept the other's TLS certificate?)",
+          e);
+    }
+  }
+
+  private synchronized HttpCalls client(ExternalRoot root)
+      throws GeneralSecurityException, IOException {
+    String roots = root.pem() + root.presentPem();
+    Optional<NodeCertificate> shown = own.get();
+    if (last.filter(was -> was.roots().equals(roots) && was.shown().equals(shown)).isEmpty()) {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(null, null);
+      for (X509Certificate one : Pem.certificates(roots)) {
+        store.setCertificateEntry("root" + store.size(), one);
+      }
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init(store);
+      SSLContext tls =
+          ReloadableTls.context(
+              shown.stream().map(SwappableKey::new).toArray(KeyManager[]::new),
+              trust.getTrustManagers()[0]);
+      last =
+          Optional.of(
+              new Client(
+                  roots,
+                  shown,
+                  new HttpCalls(
+                      Optional.of(tls),
+                      limit,
+                      MOST_BYTES,
+                      List.of(ReloadableTls.PROTOCOL, "TLSv1.2"))));
+    }
+    return last.orElseThrow().calls();
+  }
+}

@@ -1,0 +1,40 @@
+package dev.waggle.manager.adapter.security;
+
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.spec.cluster.CaConfig;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A root and the external CAs that sign for it.
+ *
+ * @param urls in the order of the settings; may be empty
+ * @param presentPem the swarm's root. As in Docker, it too may have signed their TLS certificates
+ */
+public record ExternalRoot(String pem, List<String> urls, String presentPem) {
+  public static ExternalRoot of(String pem, CaConfig settings, String presentPem) {
+    return new ExternalRoot(
+        pem,
+        settings.externalCas().orElse(List.of()).stream()
+            .filter(ca -> ca.signsFor(pem, presentPem))
+            .flatMap(ca -> ca.url().stream())
+            .distinct()
+            .toList(),
+        presentPem);
+  }
+
+  public static ExternalRoot of(String pem, Cluster cluster) {
+    return of(
+        pem, cluster.spec().caConfig().orElse(CaConfig.DEFAULT), cluster.bookkeeping().caCertPem());
+  }
+
+  /** Who signs the nodes' certificates, even if the swarm has the key; empty if the leader does. */
+  public static Optional<ExternalRoot> ofNodes(Cluster cluster) {
+    return Optional.of(of(cluster.bookkeeping().signerCertPem(), cluster))
+        .filter(root -> !root.urls().isEmpty());
+  }
+
+  public ExternalRoot at(List<String> others) {
+    return new ExternalRoot(pem, others, presentPem);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.waggle.manager.adapter.security;
+
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.meta.Printable;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Gets certificates from external CAs, and remembers which of them fail. It blocks the caller, so
+ * no control loop may sign or probe. Thread-safe.
+ */
+public final class ExternalSigner {
+  private static final Logger LOG = System.getLogger(ExternalSigner.class.getName());
+  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final int LONGEST_REASON = 300;
+
+  /** Nodes' requests that may wait for a CA. Each holds a thread of the API. */
+  private static final int TURNS = 4;
+
+  private final Cfssl cfssl;
+  private final InstantSource clock;
+  private final Semaphore turns = new Semaphore(TURNS);
+
+  /** By URL: why it did not sign for a node, or a trial, when it was last asked. */
+  private final Map<String, String> faults = new ConcurrentHashMap<>();
+
+  /**
+   * @param own this node's certificate, if it has one
+   */
+  public ExternalSigner(Supplier<Optional<NodeCertificate>> own, InstantSource clock) {
+    this(new Cfssl(own, LIMIT), clock);
+  }
+
+  ExternalSigner(Cfssl cfssl, InstantSource clock) {
+    this.cfssl = cfssl;
+    this.clock = clock;
+  }
+
+  /**
+   * The certificate as PEM text, from the first CA that signs what was ordered.
+   *
+   * @throws RejectedException 503, with each CA's reason
+   */
+  public String sign(ExternalRoot root, CaOrder order) {
+    return first(root, url -> ask(root, url, order));
+  }
+
+  /** The same for nodes, which are many and retry. While all CAs fail, only one of them waits. */
+  public String signForNode(ExternalRoot root, CaOrder order) {
+    boolean away = isAway(root);
+    int needed = away ? TURNS : 1;
+    try {
+      if (!turns.tryAcquire(needed, away ? 0 : 500, TimeUnit.MILLISECONDS)) {
+        throw unavailable(
+            away ? String.join("; ", faults(root)) : "the external CA is busy: try again");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw unavailable("the request was cancelled");
+    }
+    try {
+      return first(root, url -> askAndNote(root, url, order));
+    } finally {
+      turns.release(needed);
+    }
+  }
+
+  /** Finds out which CAs work. Only one that seems not to is asked for a certificate. */
+  public void probe(ExternalRoot root, ClusterId cluster) {
+    faults.keySet().retainAll(root.urls());
+    for (String url : root.urls()) {
+      if (faults.containsKey(url) || !cfssl.answers(root, url)) {
+        try {
+          askAndNote(root, url, CaOrder.trial(cluster));
+        } catch (IOException e) {
+          LOG.log(Level.DEBUG, "an external CA has failed its probe", e);
+        }
+      }
+    }
+  }
+
+  /** For people: a line for each CA that fails. */
+  public List<String> faults(ExternalRoot root) {
+    return root.urls().stream().map(faults::get).filter(Objects::nonNull).toList();
+  }
+
+  /** Whether all of them fail. */
+  public boolean isAway(ExternalRoot root) {
+    return faults.keySet().containsAll(root.urls());
+  }
+
+  private interface Attempt {
+    String at(String url) throws IOException;
+  }
+
+  /** Those that fail come last: a node does not wait for two that hang. */
+  private String first(ExternalRoot root, Attempt attempt) {
+    List<String> reasons = new ArrayList<>();
+    for (String url :
+        root.urls().stream().sorted(Comparator.comparing(faults::containsKey)).toList()) {
+      try {
+        return attempt.at(url);
+      } catch (IOException e) {
+        reasons.add(String.valueOf(e.getMessage()));
+      }
+    }
+    throw unavailable(
+        reasons.isEmpty()
+            ? "no external CA with an https URL is set for that root"
+            : String.join("; ", reasons));
+  }
+
+  private String askAndNote(ExternalRoot root, String url, CaOrder order) throws IOException {
+    try {
+      String signed = ask(root, url, order);
+      if (faults.remove(url) != null) {
+        LOG.log(Level.INFO, name(url) + " signs again");
+      }
+      return signed;
+    } catch (IOException e) {
+      String why = String.valueOf(e.getMessage());
+      if (!Thread.currentThread().isInterrupted() && faults.put(url, why) == null) {
+        LOG.log(Level.WARNING, why);
+      }
+      throw e;
+    }
+  }
+
+  private String ask(ExternalRoot root, String url, CaOrder order) throws IOException {
+    try {
+      return order.checked(
+          cfssl.sign(root, url, order), RootCertificate.parse(root.pem()), clock.instant());
+    } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+      String what =
+          e instanceof IOException ? " does not sign: " : " gave an unusable certificate: ";
+      throw new IOException(
+          name(url)
+              + what
+              + Printable.line(Printable.cut(String.valueOf(e.getMessage()), LONGEST_REASON)),
+          e);
+    }
+  }
+
+  /** Only host and port: joining nodes read it, and the rest may hold a token. */
+  private static String name(String url) {
+    return "the external CA " + url.replaceAll("^\\w+://([^/]*@)?|[/?#].*", "");
+  }
+
+  private static RejectedException unavailable(String why) {
+    return new RejectedException(Rejection.unavailable(why));
+  }
+}

@@ -1,0 +1,141 @@
+package dev.waggle.manager.adapter.security;
+
+import dev.waggle.manager.core.cluster.ClientRules;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.node.Threads;
+import dev.waggle.node.WholeFile;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A manager's certificate with its host names, where only an external CA can sign one. It is
+ * fetched in the background, and kept in a file for a start while the CA is away. Thread-safe.
+ */
+public final class NamedCertificate {
+  private static final Logger LOG = System.getLogger(NamedCertificate.class.getName());
+  private static final String FILE = "named.crt";
+  private static final int MOST_HOSTS = 64;
+  private static final Duration PAUSE = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+  private final ExternalSigner signer;
+  private final Path file;
+  private final InstantSource clock;
+
+  /** Of all callers, so that one certificate serves each address and the console. */
+  private final Set<String> wanted = new LinkedHashSet<>();
+
+  private volatile Optional<Held> held = Optional.empty();
+  private volatile Optional<Thread> fetching = Optional.empty();
+  private volatile long retryNanos = System.nanoTime();
+  private volatile Optional<String> fault = Optional.empty();
+
+  private record Held(NodeCertificate plain, NodeCertificate named, List<String> hosts) {}
+
+  public NamedCertificate(ExternalSigner signer, Path directory, InstantSource clock) {
+    this.signer = signer;
+    this.file = directory.resolve(FILE);
+    this.clock = clock;
+  }
+
+  /** The best that there is now, at worst {@code own}. Does not block. */
+  public synchronized NodeCertificate of(Cluster cluster, NodeCertificate own, List<String> hosts) {
+    Optional<Held> usable = held.filter(one -> standsFor(one.named(), own));
+    boolean mayFetch =
+        fetching.filter(Thread::isAlive).isEmpty() && System.nanoTime() - retryNanos >= 0;
+    if (wanted.size() > MOST_HOSTS) {
+      wanted.clear();
+    }
+    wanted.addAll(hosts);
+    if (mayFetch
+        && usable
+            .filter(one -> one.plain().equals(own) && one.hosts().containsAll(wanted))
+            .isEmpty()) {
+      ClientCertificates.signer(own.chain().get(0), ClientRules.roots(cluster))
+          .filter(root -> root.key().isEmpty())
+          .ifPresent(
+              root ->
+                  start(ExternalRoot.of(root.certificate(), cluster), own, List.copyOf(wanted)));
+    }
+    return usable.map(Held::named).orElse(own);
+  }
+
+  /** Gives a fetch that is under way a moment to end. */
+  public void await() {
+    Optional<Thread> thread = fetching;
+    try {
+      if (thread.isPresent()) {
+        thread.get().join(PATIENCE.toMillis());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * After a renewal the former one serves until the next has come, unless the roots have changed.
+   */
+  private boolean standsFor(NodeCertificate named, NodeCertificate own) {
+    return named.isValidAt(clock.instant())
+        && named.identity().equals(own.identity())
+        && named.root().equals(own.root())
+        && named.chain().stream().skip(1).toList().equals(own.chain().stream().skip(1).toList());
+  }
+
+  private void start(ExternalRoot root, NodeCertificate own, List<String> hosts) {
+    try {
+      Thread thread = Threads.daemon("waggle-named-certificate", () -> fetch(root, own, hosts));
+      thread.start();
+      fetching = Optional.of(thread);
+    } catch (OutOfMemoryError noThread) {
+      retryNanos = System.nanoTime() + PAUSE.toNanos(); // the caller may be the log's thread
+    }
+  }
+
+  private void fetch(ExternalRoot root, NodeCertificate own, List<String> hosts) {
+    try {
+      CaOrder order = CaOrder.own(NodeKey.of(own), own.identity(), hosts);
+      String pem = kept(root, order).orElseGet(() -> keep(signer.sign(root, order)));
+      held = Optional.of(new Held(own, own.shownAs(Pem.certificates(pem).get(0)), hosts));
+      fault = Optional.empty();
+    } catch (GeneralSecurityException | RuntimeException e) {
+      retryNanos = System.nanoTime() + PAUSE.toNanos();
+      Optional<String> before = fault;
+      fault =
+          Optional.of(
+              "no certificate yet with this manager's host names, which remote clients and browsers check: "
+                  + e.getMessage());
+      LOG.log(fault.equals(before) ? Level.DEBUG : Level.WARNING, fault.orElseThrow());
+    }
+  }
+
+  private Optional<String> kept(ExternalRoot root, CaOrder order) {
+    try {
+      return Optional.of(
+          order.checked(
+              Files.readString(file), RootCertificate.parse(root.pem()), clock.instant()));
+    } catch (IOException | GeneralSecurityException missingOrOutdated) {
+      return Optional.empty();
+    }
+  }
+
+  private String keep(String pem) {
+    try {
+      WholeFile.replace(file, pem.getBytes(StandardCharsets.US_ASCII), WholeFile.PUBLIC);
+    } catch (IOException e) {
+      LOG.log(Level.WARNING, "cannot write " + file + ": " + e.getMessage());
+    }
+    return pem;
+  }
+}

@@ -1,0 +1,80 @@
+package dev.waggle.manager.app.admission;
+
+import dev.waggle.manager.adapter.security.ExternalRoot;
+import dev.waggle.manager.adapter.security.ExternalSigner;
+import dev.waggle.manager.core.monitor.Metric;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.node.Threads;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Tells whether the swarm's external CAs work for this manager, before a node needs them. */
+public final class ExternalCaWatch {
+  private static final Duration PERIOD = Duration.ofSeconds(30);
+
+  private final Supplier<Optional<Cluster>> cluster;
+  private final ExternalSigner signer;
+  private Optional<Thread> probing = Optional.empty();
+  private long dueNanos = System.nanoTime();
+
+  /**
+   * @param cluster empty on a worker
+   */
+  public ExternalCaWatch(Supplier<Optional<Cluster>> cluster, ExternalSigner signer) {
+    this.cluster = cluster;
+    this.signer = signer;
+  }
+
+  public ExternalSigner signer() {
+    return signer;
+  }
+
+  /** Begins a probe if one is due, and does not wait for it. One thread calls it. */
+  public void poll() {
+    Optional<Cluster> swarm = cluster.get();
+    Optional<ExternalRoot> root = swarm.flatMap(ExternalRoot::ofNodes);
+    if (root.isPresent()
+        && System.nanoTime() - dueNanos >= 0
+        && probing.filter(Thread::isAlive).isEmpty()) {
+      dueNanos = System.nanoTime() + PERIOD.toNanos();
+      probing =
+          Optional.of(
+              Threads.daemon(
+                  "waggle-external-ca", () -> signer.probe(root.get(), swarm.orElseThrow().id())));
+      probing.get().start();
+    }
+  }
+
+  /** Whether no node can get a certificate now. */
+  public boolean isAway() {
+    return root().filter(signer::isAway).isPresent();
+  }
+
+  /** For {@code docker info}, and so for the doctor. */
+  public List<String> warnings() {
+    String effect =
+        isAway() ? "Joins, renewals and role changes wait for it" : "Another one signs meanwhile";
+    return root().map(signer::faults).orElse(List.of()).stream()
+        .map(
+            fault ->
+                "WARNING: For this manager %s. %s. Repair it, or replace it with \"docker swarm update --external-ca\"."
+                    .formatted(fault, effect))
+        .toList();
+  }
+
+  public Optional<Metric> metric() {
+    return root()
+        .map(
+            root ->
+                Metric.flag(
+                    "waggle_external_ca_up",
+                    "1 while an external CA works for this manager.",
+                    !signer.isAway(root)));
+  }
+
+  private Optional<ExternalRoot> root() {
+    return cluster.get().flatMap(ExternalRoot::ofNodes);
+  }
+}

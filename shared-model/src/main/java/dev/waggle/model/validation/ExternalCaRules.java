@@ -1,0 +1,56 @@
+package dev.waggle.model.validation;
+
+import static dev.waggle.model.validation.Violation.bad;
+
+import dev.waggle.model.spec.cluster.ExternalCa;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Optional;
+
+/** The form and the limits of {@code CAConfig.ExternalCAs}. */
+final class ExternalCaRules {
+  private static final int MOST = 10;
+  private static final int LONGEST = 16_000;
+  private static final int LAST_PORT = 65_535;
+
+  private ExternalCaRules() {}
+
+  static Optional<Violation> check(List<ExternalCa> all) {
+    return all.size() > MOST
+        ? Optional.of(bad("a swarm has at most " + MOST + " external CAs"))
+        : all.stream().flatMap(one -> fault(one).stream()).findFirst().map(why -> bad(why));
+  }
+
+  private static Optional<String> fault(ExternalCa ca) {
+    String protocol = ca.protocol().orElse("");
+    if (!protocol.equalsIgnoreCase("cfssl")) {
+      return Optional.of("invalid protocol: " + GoText.quoted(protocol));
+    }
+    if (ca.toString().length() > LONGEST) {
+      return Optional.of(
+          "URL, options and certificate of an external CA have at most " + LONGEST + " characters");
+    }
+    if (ca.caCert().orElse("").contains("PRIVATE KEY")) {
+      return Optional.of(
+          "the certificate of an external CA is public: remove the private key from it");
+    }
+    // The message does not repeat it, because it may hold a password.
+    return isUrl(ca.url().orElse(""))
+        ? Optional.empty()
+        : Optional.of(
+            "invalid URL of an external CA: expected https://HOST:PORT/api/v1/cfssl/sign, without a user or password");
+  }
+
+  private static boolean isUrl(String text) {
+    try {
+      URI url = new URI(text);
+      return text.matches("(?i)https?://.*")
+          && url.getHost() != null
+          && url.getUserInfo() == null
+          && url.getPort() <= LAST_PORT;
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+}
