@@ -38,7 +38,11 @@ final class FieldNames {
           "Bookkeeping.impairment",
           "Lapse",
           "LogOrder.selection",
-          "Wish");
+          "Wish",
+          "InstalledPlugin.id",
+          "Id",
+          "InstalledPluginConfig.api",
+          "Interface");
 
   /** Written as null in answers when absent, where the reference system does so. */
   private static final Set<String> NULL_WHEN_ABSENT =

@@ -1,0 +1,92 @@
+package dev.waggle.node;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Finds the socket of a plugin that the host's engine manages ({@code docker plugin ls}). */
+public final class EnginePlugins {
+  /** The same for every {@code --exec-root}, because the path of a socket must be short. */
+  private static final Path SOCKETS = Path.of("/run/docker/plugins");
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** A user chooses the name, and it becomes part of a request to the engine. */
+  private static final Pattern NAME = Pattern.compile("(?!.*/[./])\\w[\\w.:/@-]{0,511}");
+
+  private final LocalHttp engine;
+  private final Path sockets;
+
+  /** The engine has answered, and has no such plugin to offer. The message is Docker's. */
+  public static final class UnusableException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    UnusableException(String message) {
+      super(message);
+    }
+  }
+
+  /** What is needed of {@code GET /plugins/NAME/json}. */
+  public record InstalledPlugin(String id, boolean enabled, InstalledPluginConfig config) {}
+
+  /** The plugin's {@code config.json}. */
+  public record InstalledPluginConfig(PluginApi api) {}
+
+  /**
+   * @param types such as {@code docker.secretprovider/1.0}
+   */
+  public record PluginApi(String socket, List<String> types) {}
+
+  public EnginePlugins(Path engineSocket) {
+    this(engineSocket, SOCKETS);
+  }
+
+  /**
+   * @param sockets has a directory for each plugin, named by its id
+   */
+  public EnginePlugins(Path engineSocket, Path sockets) {
+    this.engine = new LocalHttp(engineSocket);
+    this.sockets = sockets;
+  }
+
+  /**
+   * Asks the engine, for ten seconds at most. A plugin that is installed again has another socket.
+   *
+   * @param name with or without its tag
+   * @param capability such as {@code secretprovider} or {@code csinode}
+   * @throws UnusableException if the plugin is missing, disabled, or lacks the capability
+   * @throws IOException if the engine does not tell
+   */
+  public Path socket(String name, String capability) throws IOException {
+    InstalledPlugin plugin = inspect(name);
+    if (!plugin.enabled()) {
+      throw new UnusableException("plugin " + name + " found but disabled");
+    }
+    PluginApi api = plugin.config().api();
+    if (api.types().stream().noneMatch(type -> type.startsWith("docker." + capability + "/"))) {
+      throw new UnusableException("plugin does not provide \"" + capability + "\" capability");
+    }
+    return Path.of(sockets.toString(), plugin.id(), api.socket());
+  }
+
+  private InstalledPlugin inspect(String name) throws IOException {
+    if (NAME.matcher(name).matches()) {
+      HttpAnswer answer = engine.get("/plugins/" + name + "/json", TIMEOUT);
+      if (answer.isSuccess()) {
+        try {
+          return EngineJson.api().fromJson(answer.body(), InstalledPlugin.class);
+        } catch (MalformedJsonException e) {
+          throw new IOException("cannot read what the engine says of plugin " + name, e);
+        }
+      }
+      if (answer.status() != 404 && answer.status() != 400) {
+        throw new IOException("the engine answered " + answer.status() + " for plugin " + name);
+      }
+    }
+    throw new UnusableException("plugin \"" + name + "\" not found");
+  }
+}
