@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7' '-P!runtime') -pl ear/dist -am
 
-.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks secret-drivers upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -75,6 +75,9 @@ policies: ## deploy a stack for each policy on three real hosts, in 20 minutes (
 
 stacks: ## deploy, roll back and export Compose files with waggle stack on three real hosts, in ten minutes (needs dockerd, docker-registry and root)
 	$(ITS) -Dit.test=StacksIT
+
+secret-drivers: ## move a Docker swarm with a secret plugin to three real hosts, in five minutes (needs dockerd and root)
+	$(ITS) -Dit.test=SecretDriversIT
 
 networks: ## test overlay networks on real hosts under load, faults and unusual settings, in 30 minutes (needs dockerd and root)
 	$(ITS) -Dit.test='Overlay*IT' -Dwaggle.test.jvms=1

@@ -23,6 +23,9 @@ public final class Paths {
   public static final String STATUSES = "statuses";
   public static final String ASSIGNMENTS = "assignments";
 
+  /** Gets the value of a secret from its driver, for a task that is about to start. */
+  public static final String SECRET_VALUE = AGENT + "/secret";
+
   /** Offers the connection to a manager, which may call the agent on it. */
   public static final String CALL = AGENT + "/call";
 

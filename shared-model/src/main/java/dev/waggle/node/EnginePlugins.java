@@ -75,7 +75,7 @@ public final class EnginePlugins {
 
   private InstalledPlugin inspect(String name) throws IOException {
     if (NAME.matcher(name).matches()) {
-      HttpAnswer answer = engine.get("/plugins/" + name + "/json", TIMEOUT);
+      HttpAnswer answer = ask(name);
       if (answer.isSuccess()) {
         try {
           return EngineJson.api().fromJson(answer.body(), InstalledPlugin.class);
@@ -87,6 +87,18 @@ public final class EnginePlugins {
         throw new IOException("the engine answered " + answer.status() + " for plugin " + name);
       }
     }
-    throw new UnusableException("plugin \"" + name + "\" not found");
+    throw notFound(name);
+  }
+
+  private HttpAnswer ask(String name) throws IOException {
+    try {
+      return engine.get("/plugins/" + name + "/json", TIMEOUT);
+    } catch (IOException e) {
+      throw new IOException("cannot ask the engine for plugin " + name + ": " + e.getMessage(), e);
+    }
+  }
+
+  public static UnusableException notFound(String name) {
+    return new UnusableException("plugin \"" + name + "\" not found");
   }
 }

@@ -101,11 +101,15 @@ public final class LocalHttpExchange implements AutoCloseable {
 
   /** The whole response, with a body of at most 16 MiB. */
   public HttpAnswer answer() throws IOException {
+    return answer(MOST_BYTES);
+  }
+
+  public HttpAnswer answer(int mostBytes) throws IOException {
     ByteArrayOutputStream body = new ByteArrayOutputStream();
     for (byte[] part = read(); part.length > 0; part = read()) {
       body.write(part);
-      if (body.size() > MOST_BYTES) {
-        throw new IOException("the answer is larger than " + MOST_BYTES + " bytes");
+      if (body.size() > mostBytes) {
+        throw new IOException("the answer is larger than " + mostBytes + " bytes");
       }
     }
     return new HttpAnswer(status, body.toByteArray());

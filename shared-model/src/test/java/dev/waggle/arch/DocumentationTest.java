@@ -32,6 +32,8 @@ class DocumentationTest {
           "Compose",
           "ControlAvailable",
           "CreateMountpoint",
+          "DoNotReuse",
+          "Err",
           "Cursor",
           "Data",
           "Directory",

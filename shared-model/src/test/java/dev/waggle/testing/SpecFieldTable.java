@@ -222,7 +222,8 @@ final class SpecFieldTable {
       Name shown 'other'
       Labels shown {'a':'b'}
       Data engine 'Yg=='
-      Driver refusal {'Name':'vault'}
+      Driver.Name engine 'vault'
+      Driver.Options warning {'a':'b'} {'Driver':{'Name':'vault'}}
       Templating.Name engine 'golang'
       Templating.Options warning {'a':'b'} {'Templating':{'Name':'golang'}}
 

@@ -117,6 +117,7 @@ final class AgentLoop
         new ImageCleaner(
             config.dataDir(), ports.images(), runner::askPatiently, inbox::add, this::nowMillis);
     this.epochs = new EpochChoice(config.dataDir(), tasks, swarm);
+    runner.use(new DriverValues(swarm::secretValue));
     engine.recall(kept);
     ports.networks().onReport(() -> inbox.add(() -> {})); // each turn ends by showing it
   }

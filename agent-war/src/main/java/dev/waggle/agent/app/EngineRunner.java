@@ -7,6 +7,7 @@ import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.content.ContentFault;
+import dev.waggle.agent.core.content.DrivenSecrets;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;
 import dev.waggle.agent.core.task.ContainerView;
@@ -14,6 +15,7 @@ import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
@@ -21,6 +23,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +33,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
@@ -60,6 +64,7 @@ final class EngineRunner implements AutoCloseable {
   private final Breaker breaker = new Breaker();
   private final Map<TaskId, Operation> underWay = new ConcurrentHashMap<>();
   private volatile NodeSupply supply = NodeSupply.NOTHING;
+  private volatile DriverValues drivers = new DriverValues(wanted -> SecretValue.NO_LEADER);
 
   /**
    * @param nanoCpus the node's share of the machine's processors, in billionths; empty for all
@@ -84,6 +89,11 @@ final class EngineRunner implements AutoCloseable {
     supply = now;
   }
 
+  /** Where the values of secrets with a driver come from. */
+  void use(DriverValues source) {
+    drivers = source;
+  }
+
   /**
    * Begins an action.
    *
@@ -102,7 +112,7 @@ final class EngineRunner implements AutoCloseable {
     } else if (action instanceof TaskAction.Stop || action instanceof TaskAction.Remove) {
       operation.run(waits, () -> stop(assigned, action), operation::end);
     } else if (action instanceof TaskAction.Start) {
-      limited(operation, () -> started(assigned, now, operation));
+      start(assigned, now, operation);
     } else {
       operation.run(changes, () -> change(assigned, action, now), operation::end);
     }
@@ -154,6 +164,24 @@ final class EngineRunner implements AutoCloseable {
           AssignedTask expanded = TaskContent.expanded(task, now);
           return throughBreaker(operation, () -> engine.create(expanded));
         });
+  }
+
+  /** A slow secret driver must not hold a permit of the {@link StartLimiter}. */
+  private void start(AssignedTask task, NodeSupply now, Operation operation) {
+    AtomicReference<NodeSupply> own = new AtomicReference<>(now);
+    Runnable start =
+        () -> limited(operation, () -> started(task, Objects.requireNonNull(own.get()), operation));
+    if (DrivenSecrets.of(task, now).isEmpty()) {
+      start.run();
+      return;
+    }
+    operation.run(
+        waits,
+        () -> {
+          own.set(drivers.addedTo(now, task));
+          return StepOutcome.done();
+        },
+        start);
   }
 
   private StepOutcome started(AssignedTask task, NodeSupply now, Operation operation) {

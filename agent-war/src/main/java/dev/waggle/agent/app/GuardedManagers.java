@@ -8,6 +8,7 @@ import dev.waggle.agent.core.session.SessionStepper;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.SecretValue;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.util.List;
@@ -73,6 +74,11 @@ public class GuardedManagers implements ManagerClient {
   @Timeout(OPEN_MILLIS)
   public ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello) {
     return managers().open(route, hello);
+  }
+
+  @Override
+  public SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted) {
+    return managers().secretValue(route, wanted);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.adapter.managerlink.ManagerClient;
+import dev.waggle.agent.adapter.managerlink.ManagerFailure;
 import dev.waggle.agent.adapter.managerlink.ManagerSession;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.Membership.Member;
@@ -16,6 +17,7 @@ import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.NetworkTable;
@@ -70,8 +72,8 @@ final class SwarmLink implements AutoCloseable {
   private volatile Optional<ManagerSession> session = Optional.empty();
   private Optional<ManagerSession> leaving = Optional.empty();
   private Optional<SessionMail> mail = Optional.empty();
-  private Optional<ManagerClient> managers = Optional.empty();
-  private Optional<ManagerClient.Session> current = Optional.empty();
+  private volatile Optional<ManagerClient> managers = Optional.empty();
+  private volatile Optional<ManagerClient.Session> current = Optional.empty();
   private Optional<Hello> introduced = Optional.empty();
   private Optional<String> probe = Optional.empty();
   private StatusReporter reporter = new StatusReporter();
@@ -337,6 +339,17 @@ final class SwarmLink implements AutoCloseable {
     reporter.answered(said, taken, listener.nowMillis());
     if (taken) {
       listener.acknowledged(said.updates());
+    }
+  }
+
+  /** Asks the session's leader, and blocks; any thread but the loop's. */
+  SecretValue secretValue(SecretValue.Wanted wanted) {
+    try {
+      return current
+          .flatMap(open -> managers.map(reached -> reached.secretValue(open.route(), wanted)))
+          .orElse(SecretValue.NO_LEADER);
+    } catch (ManagerFailure e) {
+      return SecretValue.later("cannot ask the leader: " + e.getMessage());
     }
   }
 

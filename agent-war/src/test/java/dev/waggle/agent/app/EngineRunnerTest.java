@@ -8,15 +8,18 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskRef;
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.content.ContainerFile;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
+import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -29,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -356,5 +360,37 @@ class EngineRunnerTest {
                     + PW
                     + " not found"));
     assertThat(engine.started).isEmpty();
+  }
+
+  private static NodeSupply driven() {
+    Secret plain = holding("ignored").secrets().values().iterator().next();
+    Driver vault = new Driver(Optional.of("vault"), Optional.empty(), Extra.NONE);
+    return new NodeSupply(
+        Optional.empty(),
+        Map.of(PW, plain.withSpec(plain.spec().withDriver(Optional.of(vault)))),
+        Map.of());
+  }
+
+  @Test
+  void a_driver_that_hangs_holds_up_no_other_start() {
+    CompletableFuture<SecretValue> slow = new CompletableFuture<>();
+    Payload value = Payload.of(new byte[] {7});
+    try (EngineRunner one = new EngineRunner(engine, 1, () -> Duration.ZERO)) {
+      one.use(driven());
+      one.use(
+          new DriverValues(
+              wanted -> wanted.task().equals(id(1)) ? slow.join() : SecretValue.of(value)));
+      one.begin(starting(1), new TaskAction.Start(), outcomes::add);
+      await().atMost(BUDGET).until(() -> slow.getNumberOfDependents() > 0);
+      one.begin(starting(2), new TaskAction.Start(), outcomes::add);
+      assertThat(outcome()).isInstanceOf(StepOutcome.Done.class);
+      assertThat(engine.given.get(id(2))).map(ContainerFile::bytes).containsExactly(value);
+
+      outcomes.clear();
+      slow.complete(SecretValue.later("silent"));
+      assertThat(outcome())
+          .isEqualTo(StepOutcome.temporary("waiting for secret pw: driver vault: silent"));
+      assertThat(engine.started).containsExactly(id(2));
+    }
   }
 }

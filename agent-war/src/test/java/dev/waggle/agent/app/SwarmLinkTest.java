@@ -20,6 +20,7 @@ import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.dispatch.RefusedRestores;
 import dev.waggle.dispatch.RestoredManager;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.dispatch.network.NetworkReport;
@@ -452,6 +453,11 @@ class SwarmLinkTest {
 
   /** Opens, tells a role and goes on for ever. */
   private static class OneSession implements ManagerClient {
+    @Override
+    public SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted) {
+      throw new AssertionError("no task starts here");
+    }
+
     @Override
     public ManagerMessage.SessionStarted open(LeaderRoute route, Hello hello) {
       return new ManagerMessage.SessionStarted(

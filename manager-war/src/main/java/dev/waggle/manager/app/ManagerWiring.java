@@ -1,6 +1,7 @@
 package dev.waggle.manager.app;
 
 import dev.waggle.dispatch.Headers;
+import dev.waggle.manager.adapter.agentlink.DriverCalls;
 import dev.waggle.manager.adapter.agentlink.Prober;
 import dev.waggle.manager.adapter.gate.GateFilter;
 import dev.waggle.manager.adapter.gate.access.Caller;
@@ -147,6 +148,12 @@ public class ManagerWiring {
   @Singleton
   AgentDispatch agentDispatch() {
     return node().current();
+  }
+
+  @Produces
+  @Singleton
+  DriverCalls driverCalls() {
+    return new DriverCalls(node().current(), node().host().secretDrivers());
   }
 
   @Produces

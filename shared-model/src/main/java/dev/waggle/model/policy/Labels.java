@@ -81,6 +81,9 @@ public final class Labels {
     BadValue.unless(
         spec.templating().flatMap(Driver::name).orElse("").isEmpty(),
         "the secret cannot be a template: leave out its template driver");
+    BadValue.unless(
+        spec.driverName().isEmpty(),
+        "the secret cannot have a driver: give it the password itself");
     // An update of the labels comes without bytes.
     spec.data().filter(data -> data.size() > 0).ifPresent(RegistryAccount::of);
     return prefix;

@@ -13,8 +13,17 @@ public sealed interface PayloadSpec permits SecretSpec, ConfigSpec {
 
   Optional<Driver> templating();
 
+  /** The plugin that gives each task the value, in place of the data. */
+  default Optional<String> driverName() {
+    return this instanceof SecretSpec secret
+        ? secret.driver().flatMap(Driver::name)
+        : Optional.empty();
+  }
+
   /** Whether tasks would get the same file. */
   default boolean hasContentOf(PayloadSpec other) {
-    return data().equals(other.data()) && templating().equals(other.templating());
+    return data().equals(other.data())
+        && templating().equals(other.templating())
+        && driverName().equals(other.driverName());
   }
 }

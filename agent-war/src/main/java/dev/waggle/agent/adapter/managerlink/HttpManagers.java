@@ -12,6 +12,7 @@ import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.Headers;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.Paths;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.HeartbeatCodec;
@@ -132,6 +133,19 @@ public final class HttpManagers implements ManagerClient {
   @Override
   public void report(Session session, AgentMessage.Statuses statuses) {
     sent(post(session.route(), path(session, Paths.STATUSES), statuses), REPORT.plus(leeway));
+  }
+
+  @Override
+  public SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted) {
+    byte[] answer =
+        sent(
+            post(route, Paths.SECRET_VALUE, EngineJson.log().toJsonBytes(wanted)),
+            SecretValue.WHOLE_TIMEOUT.plus(leeway));
+    try {
+      return EngineJson.log().fromJson(answer, SecretValue.class);
+    } catch (MalformedJsonException e) {
+      throw new Unreachable("an answer that cannot be read", null); // the cause may quote the value
+    }
   }
 
   @Override

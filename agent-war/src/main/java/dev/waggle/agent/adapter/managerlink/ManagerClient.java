@@ -4,6 +4,7 @@ import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.dispatch.SessionId;
 import java.time.Duration;
 import java.util.List;
@@ -48,6 +49,9 @@ public interface ManagerClient {
 
   /** Lets these managers call this node from now on, and no others. Does not block or throw. */
   default void standBy(List<ManagerAddress> callers) {}
+
+  /** Has the leader ask a secret's driver. */
+  SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted);
 
   /** Tells statuses; when this returns, they are in the replicated state. */
   void report(Session session, AgentMessage.Statuses statuses);

@@ -106,6 +106,7 @@ public final class TaskContent {
         .filter(Ids::isWellFormed)
         .map(SecretId::new)
         .map(supply.secrets()::get)
+        .filter(secret -> secret.spec().driver().isEmpty()) // else its value was not fetched
         .orElseThrow(() -> missing("secret", id));
   }
 
@@ -117,7 +118,7 @@ public final class TaskContent {
         .orElseThrow(() -> missing("config", id));
   }
 
-  private static ContentFault missing(String kind, String id) {
+  static ContentFault missing(String kind, String id) {
     return ContentFault.fatal(
         "unable to get " + kind + " from " + kind + " store: " + kind + " " + id + " not found");
   }

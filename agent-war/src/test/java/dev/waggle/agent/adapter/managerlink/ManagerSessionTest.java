@@ -15,6 +15,7 @@ import dev.waggle.dispatch.Farewell;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
@@ -180,6 +181,11 @@ class ManagerSessionTest {
   /** Asks the managers; a test changes one of the calls. */
   private static class Forwarding implements ManagerClient {
     private final ManagerClient real = HttpManagers.plain();
+
+    @Override
+    public SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted) {
+      throw new AssertionError("no task starts here");
+    }
 
     @Override
     public ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello) {

@@ -52,21 +52,27 @@ final class PayloadSteps {
       return Step.compared(
           Kind.SECRET, name, Differences.between(SpecNormalizer.secret(spec), own.get()));
     }
+    if (spec.driverName().isPresent()) {
+      return Step.of(Kind.SECRET, name, Action.CREATE, "")
+          .noting(
+              List.of(
+                  "Every manager needs the plugin " + Text.quoted(spec.driverName().get()) + "."))
+          .writing(Write.post("/secrets/create", spec));
+    }
     StringBuilder line = new StringBuilder("  docker secret create");
     new TreeMap<>(spec.labelsOrEmpty())
         .forEach((key, value) -> line.append(" -l ").append(Text.quoted(key + "=" + value)));
     spec.templating()
         .flatMap(Driver::name)
         .ifPresent(driver -> line.append(" --template-driver ").append(Text.quoted(driver)));
-    String summary =
-        spec.driver().isPresent() ? "secret drivers are not supported: bring the value" : "";
-    return Step.of(Kind.SECRET, name, Action.BRING, summary)
+    return Step.of(Kind.SECRET, name, Action.BRING, "")
         .noting(List.of(line + " " + Text.quoted(name) + " " + file(name)));
   }
 
-  /** For each secret, how to copy it out of a task while Docker's swarm still runs one. */
+  /** For each stored secret, how to copy it out of a task while Docker's swarm still runs one. */
   static List<Step> toFetch(Inventory docker) {
     return docker.secrets().stream()
+        .filter(secret -> secret.spec().driver().isEmpty())
         .map(
             secret ->
                 Step.of(Kind.SECRET, secret.spec().nameOrEmpty(), Action.BRING, "")

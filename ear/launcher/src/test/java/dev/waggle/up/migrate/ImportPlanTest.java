@@ -384,4 +384,16 @@ class ImportPlanTest {
     docker = Recorded.docker(28, text -> text.replace("10.92.0.0/24", "172.30.0.0/30"));
     assertThat(row(step(plan(), "wide"))).isEqualTo("waits service wide: for network double");
   }
+
+  @Test
+  void a_secret_with_a_driver_is_created_and_not_fetched() throws Exception {
+    Inventory without = here(edited("\"/secrets\":", "\"/secrets\":[],\"unused\":"), List.of());
+    docker =
+        edited(
+            "\"Name\":\"token\",\"Labels\"",
+            "\"Driver\":{\"Name\":\"vault\"},\"Name\":\"token\",\"Labels\"");
+
+    assertThat(step(plan(without), "token").action()).isEqualTo(Step.Action.CREATE);
+    assertThat(PayloadSteps.toFetch(docker)).isEmpty();
+  }
 }

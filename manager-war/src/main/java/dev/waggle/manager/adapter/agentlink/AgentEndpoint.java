@@ -35,7 +35,7 @@ public final class AgentEndpoint extends HttpServlet {
   private static final int MOST_BODY = 8 << 20;
   private static final String SESSION = Paths.SESSION.substring(Paths.AGENT.length() + 1);
   private static final String NODE = "node ";
-  private static final String NOT_A_NODE =
+  static final String NOT_A_NODE =
       "only nodes of the swarm may call this endpoint: present a node certificate";
 
   private final transient AgentDispatch dispatch;
@@ -185,7 +185,7 @@ public final class AgentEndpoint extends HttpServlet {
     return Optional.empty();
   }
 
-  private static Optional<NodeId> caller(HttpServletRequest request) {
+  static Optional<NodeId> caller(HttpServletRequest request) {
     String name = request.getUserPrincipal() == null ? "" : request.getUserPrincipal().getName();
     return name.startsWith(NODE) ? Optional.of(new NodeId(name.split(" ")[1])) : Optional.empty();
   }

@@ -46,8 +46,7 @@ final class Answers {
     return 503;
   }
 
-  private static void write(HttpServletResponse response, int status, byte[] json)
-      throws IOException {
+  static void write(HttpServletResponse response, int status, byte[] json) throws IOException {
     response.setStatus(status);
     response.setContentType("application/json");
     response.setContentLength(json.length);

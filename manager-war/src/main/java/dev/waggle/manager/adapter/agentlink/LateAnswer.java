@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A request that waits without a thread. It is answered once: with the result, or after ten seconds
+ * A request that waits without a thread. It is answered once: with the result, or at its timeout
  * with 503, when whoever had to answer is gone.
  */
 final class LateAnswer implements AsyncListener {
@@ -29,8 +29,12 @@ final class LateAnswer implements AsyncListener {
   }
 
   static LateAnswer to(HttpServletRequest request) {
+    return to(request, LIMIT_MILLIS);
+  }
+
+  static LateAnswer to(HttpServletRequest request, long limitMillis) {
     AsyncContext async = request.startAsync();
-    async.setTimeout(LIMIT_MILLIS);
+    async.setTimeout(limitMillis);
     LateAnswer answer = new LateAnswer(async);
     async.addListener(answer);
     return answer;

@@ -1,10 +1,13 @@
 package dev.waggle.manager.adapter.host;
 
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.cluster.SecretDrivers;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Platform;
+import dev.waggle.node.EnginePlugins;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import java.io.IOException;
@@ -97,6 +100,11 @@ public final class LocalHost implements HostEngine {
         field.apply("architecture").filter(name -> !name.equalsIgnoreCase("arm")),
         field.apply("os"),
         Extra.NONE);
+  }
+
+  @Override
+  public SecretDrivers secretDrivers() {
+    return new SecretPlugins(engine.map(EnginePlugins::new), hostname, SecretValue.TIMEOUT);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
 import dev.waggle.manager.adapter.rest.write.Sent;
+import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Proposals;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
@@ -26,11 +27,16 @@ public abstract class PayloadResource {
     this.write = write;
   }
 
+  /** Refuses a valid spec for a reason outside the state. */
+  void checkNew(byte[] body) {}
+
   @POST
   @Path("create")
   public Response create(@Context HttpServletRequest request, byte[] body) {
     Sent sent = ApiVersionFilter.sent(request, body, Optional.empty());
-    Object id = proposals.submit(write.create(sent));
+    Command<?> create = write.create(sent);
+    checkNew(body);
+    Object id = proposals.submit(create);
     return ObjectWarnings.added(
         Response.status(201).entity(Map.of("ID", id.toString())).build(), write.warnings(body));
   }

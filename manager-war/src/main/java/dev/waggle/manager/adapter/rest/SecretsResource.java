@@ -1,10 +1,12 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
+import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.SecretList;
 import dev.waggle.model.object.Secret;
+import dev.waggle.model.spec.SecretSpec;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -17,9 +19,23 @@ import java.util.List;
 @RestResource
 @Path("/secrets")
 public class SecretsResource extends PayloadResource {
+  private final HostEngine engine;
+
   @Inject
-  public SecretsResource(Proposals proposals) {
+  public SecretsResource(Proposals proposals, HostEngine engine) {
     super(proposals, PayloadWrite.SECRETS);
+    this.engine = engine;
+  }
+
+  @Override
+  void checkNew(byte[] body) {
+    RequestBody.decode(body, SecretSpec.class)
+        .driverName()
+        .ifPresent(
+            driver -> {
+              proposals.stale(); // a node that is no manager says that first
+              engine.secretDrivers().require(driver);
+            });
   }
 
   @GET

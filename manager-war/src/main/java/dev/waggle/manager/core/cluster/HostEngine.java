@@ -21,6 +21,8 @@ public interface HostEngine {
    */
   Optional<Manifest> manifest(String image, Optional<String> registryAuth);
 
+  SecretDrivers secretDrivers();
+
   /** False where tasks are processes, and images mean nothing. */
   boolean isConfigured();
 

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Secret;
@@ -34,6 +35,7 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
         ContainerSpec container = container(state, task);
         container.secretsOrEmpty().stream()
             .flatMap(reference -> UsedPayloads.secret(state, reference).stream())
+            .filter(secret -> secret.spec().driver().isEmpty() || knowsDrivers(state, node))
             .forEach(secret -> secrets.put(secret.id(), secret));
         container.configsOrEmpty().stream()
             .flatMap(reference -> UsedPayloads.config(state, reference).stream())
@@ -41,6 +43,11 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
       }
     }
     return new NeededPayloads(secrets, configs);
+  }
+
+  /** A node that was downgraded would start its task with an empty file. */
+  private static boolean knowsDrivers(ClusterState state, NodeId node) {
+    return state.nodes().get(node).filter(it -> it.supports(Feature.SECRET_DRIVERS)).isPresent();
   }
 
   private static boolean isLive(Task task) {

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.payload;
 
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.orchestrator.TaskFactory;
@@ -81,7 +82,12 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   /** The last check of each write. A request may bring only the labels, or only the bytes. */
   Optional<Rejection> admit(Draft draft, Optional<T> stored, T next, DecisionContext context) {
     return labelFault(next.spec(), stored)
-        .or(() -> RegistrySecrets.admit(draft, context, stored.map(T::spec), next.spec()));
+        .or(() -> RegistrySecrets.admit(draft, context, stored.map(T::spec), next.spec()))
+        .or(
+            () ->
+                next.spec()
+                    .driverName()
+                    .flatMap(any -> Features.require(draft, context, Feature.SECRET_DRIVERS)));
   }
 
   Replacing<I, T> replacing() {

@@ -8,15 +8,12 @@ import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.validation.GoText;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import java.util.Optional;
@@ -46,33 +43,16 @@ public final class SecretCommands {
 
     SecretSpec spec = SpecNormalizer.secret(sent);
     return Command.of(
-        SecretId::new,
-        (draft, context) ->
-            made(spec, context).then(created -> SECRET.create(draft, created, context)));
+        SecretId::new, (draft, context) -> SECRET.create(draft, newSecret(spec, context), context));
   }
 
-  static Verdict<Secret> made(SecretSpec spec, DecisionContext context) {
-    Secret created = newSecret(spec, context);
-    return driver(spec).map(Verdict::<Secret>refused).orElseGet(() -> Verdict.accepted(created));
-  }
-
-  private static Secret newSecret(SecretSpec spec, DecisionContext context) {
+  static Secret newSecret(SecretSpec spec, DecisionContext context) {
     return new Secret(
         new SecretId(context.freshId()),
         Version.NONE,
         context.wallClock(),
         context.wallClock(),
         spec);
-  }
-
-  /** There are no plug-ins here that would give secrets; Docker says this of an unknown one. */
-  private static Optional<Rejection> driver(SecretSpec spec) {
-    return spec.driver()
-        .flatMap(Driver::name)
-        .map(
-            name ->
-                new Rejection.ByStore(
-                    StoreCode.UNKNOWN, "plugin " + GoText.quoted(name) + " not found"));
   }
 
   /**
@@ -91,7 +71,8 @@ public final class SecretCommands {
         context ->
             SpecValidator.secret(sent)
                 .map(fault -> Verdict.<Secret>refused(SpecFaults.rejection(fault)))
-                .orElseGet(() -> made(SpecNormalizer.secret(sent), context)));
+                .orElseGet(
+                    () -> Verdict.accepted(newSecret(SpecNormalizer.secret(sent), context))));
   }
 
   /**
@@ -106,6 +87,13 @@ public final class SecretCommands {
             reference,
             version,
             (stored, context) -> {
+              if (stored.spec().driver().isPresent()) {
+                return Verdict.refused(
+                    Rejection.badParameter(
+                        "secret "
+                            + stored.name()
+                            + " has a driver: change the value there, then update its services with --force"));
+              }
               SecretSpec spec = stored.spec().withData(Optional.of(data));
               return Replacing.checked(SpecValidator.secret(spec), newSecret(spec, context));
             });

@@ -55,8 +55,11 @@ public final class StackPayloads {
   public static Verdict<?> put(Draft draft, PayloadSpec sent, DecisionContext context) {
     if (sent instanceof SecretSpec secret) {
       SpecFaults.refuse(SpecValidator.secret(secret));
-      return SecretCommands.made(SpecNormalizer.secret(secret), context)
-          .then(made -> put(SecretCommands.SECRET, draft, made, context));
+      return put(
+          SecretCommands.SECRET,
+          draft,
+          SecretCommands.newSecret(SpecNormalizer.secret(secret), context),
+          context);
     }
     ConfigSpec config = (ConfigSpec) sent;
     SpecFaults.refuse(SpecValidator.config(config));

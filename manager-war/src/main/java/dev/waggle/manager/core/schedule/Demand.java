@@ -32,7 +32,8 @@ record Demand(
     List<String> clusterVolumes,
     List<Overlay> overlays,
     Placement placement,
-    Optional<RunOptions> run) {
+    Optional<RunOptions> run,
+    boolean secretDrivers) {
 
   static Demand of(ClusterState state, RetainedSpec spec) {
     Placement placement = spec.taskTemplate().placementOrDefault();
@@ -49,7 +50,8 @@ record Demand(
             .flatMap(on -> Overlay.of(on.network()).stream())
             .toList(),
         placement,
-        spec.policiesOrNone().run());
+        spec.policiesOrNone().run(),
+        SecretDriverFilter.isNeeded(state, spec));
   }
 
   private static List<String> clusterVolumes(RetainedSpec spec) {

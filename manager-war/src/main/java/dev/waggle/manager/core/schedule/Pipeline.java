@@ -14,6 +14,7 @@ final class Pipeline {
           new PlatformFilter(),
           RunFilter.ABILITY,
           RunFilter.CONSENT,
+          new SecretDriverFilter(),
           new HostPortFilter(),
           new MaxReplicasFilter(),
           new VolumesFilter(),

@@ -18,9 +18,7 @@ import dev.waggle.manager.core.state.PayloadSize;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
@@ -91,22 +89,6 @@ class PayloadCommandsTest {
 
     assertThat(runner.state().payloadBytes()).isZero();
     assertThat(stored(created(secret("DB", "y"))).name()).isEqualTo("DB");
-  }
-
-  @Test
-  void a_secret_of_a_plug_in_is_refused_since_there_is_none() {
-    SecretSpec plain = secret("drv", "");
-    SecretSpec driven =
-        new SecretSpec(
-            plain.name(),
-            plain.labels(),
-            plain.data(),
-            Optional.of(new Driver(Optional.of("nosuch"), Optional.empty(), Extra.NONE)),
-            Optional.empty(),
-            Extra.NONE);
-
-    assertThat(runner.refused(() -> SecretCommands.create(driven)))
-        .isEqualTo("rpc error: code = Unknown desc = plugin \"nosuch\" not found");
   }
 
   @Test

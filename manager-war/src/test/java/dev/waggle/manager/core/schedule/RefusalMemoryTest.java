@@ -121,7 +121,8 @@ class RefusalMemoryTest {
             List.of(),
             List.of(),
             demand().placement(),
-            Optional.empty());
+            Optional.empty(),
+            false);
     assertThat(memory.of(SPEC, less).isRefusedBy(nodeId("n1"))).isFalse();
   }
 

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.host.LocalHost;
 import dev.waggle.manager.adapter.rest.stack.LogCodec;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.cluster.SecretDrivers;
 import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Secret;
@@ -23,6 +25,7 @@ import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.model.task.TaskState;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -84,6 +87,11 @@ final class Shop {
     @Override
     public Optional<Map<String, Object>> version() {
       return Optional.empty();
+    }
+
+    @Override
+    public SecretDrivers secretDrivers() {
+      return new LocalHost(Optional.empty(), "host", Path.of("")).secretDrivers();
     }
 
     @Override

@@ -8,9 +8,11 @@ import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.command.CreateContainerCmdImpl;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.core.TestTasks;
+import dev.waggle.agent.core.content.DrivenSecrets;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.agent.core.content.TaskContent;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
@@ -76,6 +78,9 @@ class FieldEffectsTest {
         supply(
             SpecNormalizer.secret(sentOrLeast(SecretSpec.class, root, json)),
             SpecNormalizer.config(sentOrLeast(ConfigSpec.class, root, json)));
+    for (Secret driven : DrivenSecrets.of(task, supply)) {
+      supply = DrivenSecrets.filled(supply, driven, SecretValue.of(Payload.of(new byte[2])));
+    }
     ContainerSpecTranslator translator =
         new ContainerSpecTranslator(TaskContent.expanded(task, supply));
     translator.accept();

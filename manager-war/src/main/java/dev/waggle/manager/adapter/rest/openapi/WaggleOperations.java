@@ -229,6 +229,9 @@ final class WaggleOperations {
         .answersNothing(204);
     api.get(session + Paths.ASSIGNMENTS, "followAssignments", "Streams a node's assignments.")
         .sends("text/event-stream", TEXT, "The full set first, then changes.");
+    api.post(Paths.SECRET_VALUE, "getSecretValue", "Asks a secret's driver for a starting task.")
+        .takes(JSON, OBJECT)
+        .answers(200, OBJECT);
     api.get(Paths.CALL, "offerCall", "Offers a connection for log and container requests.")
         .mayAnswer(101, "The connection is upgraded. The manager sends the requests on it.");
   }

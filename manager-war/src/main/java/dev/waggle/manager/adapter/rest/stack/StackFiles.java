@@ -67,6 +67,10 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
   /** Asks the registries first, which may take seconds. */
   public StackCommand command(HostEngine engine) {
     StackSpecs specs = loaded.specs();
+    specs.secrets().stream()
+        .flatMap(secret -> secret.driverName().stream())
+        .distinct()
+        .forEach(driver -> engine.secretDrivers().require(driver));
     ImagePins pins =
         new ImagePins(
             stack, specs, request.resolveImage().orElse(DeployRequest.ResolveImage.ALWAYS));

@@ -7,6 +7,7 @@ import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.cluster.RaftSettings;
 import jakarta.ws.rs.core.Response;
@@ -69,6 +70,11 @@ public final class ObjectWarnings {
         !sent.templating().flatMap(Driver::options).orElse(Map.of()).isEmpty(),
         "Templating.Options",
         "the driver golang has none");
+    ignored.when(
+        sent instanceof SecretSpec secret
+            && !secret.driver().flatMap(Driver::options).orElse(Map.of()).isEmpty(),
+        "Driver.Options",
+        "a plugin gets only the secret's name and labels");
     return ignored.warnings();
   }
 

@@ -48,6 +48,7 @@ class OpenApiTest {
           "POST " + Paths.SESSION + "/x/heartbeat",
           "GET " + Paths.SESSION + "/x/heartbeat",
           "POST " + Paths.SESSION + "/x/statuses",
+          "POST " + Paths.SECRET_VALUE,
           "GET " + Paths.SESSION + "/x/assignments");
 
   private final ObjectMapper json = new ObjectMapper();

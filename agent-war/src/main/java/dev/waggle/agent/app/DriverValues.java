@@ -1,0 +1,54 @@
+package dev.waggle.agent.app;
+
+import dev.waggle.agent.core.content.ContentFault;
+import dev.waggle.agent.core.content.DrivenSecrets;
+import dev.waggle.agent.core.content.NodeSupply;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.SecretValue;
+import dev.waggle.model.object.Secret;
+import dev.waggle.node.CallCounts;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Function;
+
+/** Fetches the values of a task's secrets that have a driver. It keeps none. Thread-safe. */
+final class DriverValues {
+  /** Each call takes one of the node's connections to the leader, which its session needs, too. */
+  private static final int MOST_OF_DRIVER = 16;
+
+  private static final int MOST_OF_SECRET = 4;
+  private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  private final Function<SecretValue.Wanted, SecretValue> leader;
+  private final CallCounts calls = new CallCounts();
+
+  DriverValues(Function<SecretValue.Wanted, SecretValue> leader) {
+    this.leader = leader;
+  }
+
+  /**
+   * The supply for one start of the task. Blocks.
+   *
+   * @throws ContentFault if a driver gives no value
+   */
+  NodeSupply addedTo(NodeSupply supply, AssignedTask task) {
+    NodeSupply filled = supply;
+    for (Secret secret : DrivenSecrets.of(task, supply)) {
+      filled = DrivenSecrets.filled(filled, secret, fetch(task, secret));
+    }
+    return filled;
+  }
+
+  private SecretValue fetch(AssignedTask task, Secret secret) {
+    Map<Object, Integer> limits =
+        Map.of(secret.id(), MOST_OF_SECRET, secret.spec().driverName(), MOST_OF_DRIVER);
+    if (!calls.enter(limits, PATIENCE)) {
+      return SecretValue.BUSY;
+    }
+    try {
+      return leader.apply(new SecretValue.Wanted(task.id(), secret.id()));
+    } finally {
+      calls.leave(limits);
+    }
+  }
+}

@@ -1,0 +1,56 @@
+package dev.waggle.agent.core.content;
+
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.SecretValue;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.SecretId;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.spec.service.TaskSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The secrets that have a driver. They are assigned without a value. */
+public final class DrivenSecrets {
+  private DrivenSecrets() {}
+
+  /** Those that the task uses, each once. */
+  public static List<Secret> of(AssignedTask task, NodeSupply supply) {
+    return task.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty().secretsOrEmpty().stream()
+        .flatMap(
+            used ->
+                used
+                    .secretId()
+                    .filter(Ids::isWellFormed)
+                    .map(SecretId::new)
+                    .map(supply.secrets()::get)
+                    .stream())
+        .filter(secret -> secret.spec().driver().isPresent())
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The supply in which the secret is a plain one with that value.
+   *
+   * @throws ContentFault if there is no value
+   */
+  public static NodeSupply filled(NodeSupply supply, Secret secret, SecretValue answer) {
+    if (answer.value().isEmpty()) {
+      String why = "driver " + secret.spec().driverName().orElse("") + ": " + answer.error();
+      throw answer.temporary()
+          ? ContentFault.temporary("waiting for secret " + secret.name() + ": " + why)
+          : ContentFault.fatal(
+              "starting container failed: "
+                  + TaskContent.missing("secret", secret.key()).text()
+                  + ": "
+                  + why);
+    }
+    Map<SecretId, Secret> secrets = new TreeMap<>(supply.secrets());
+    secrets.put(
+        secret.id(),
+        secret.withSpec(secret.spec().withDriver(Optional.empty()).withData(answer.value())));
+    return new NodeSupply(supply.node(), secrets, supply.configs());
+  }
+}

@@ -1,0 +1,67 @@
+package dev.waggle.manager.adapter.agentlink;
+
+import dev.waggle.dispatch.SecretValue;
+import dev.waggle.manager.core.cluster.SecretDrivers;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.payload.DriverRequest;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.CallCounts;
+import dev.waggle.node.Threads;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The leader's calls of secret drivers. Each has a thread of its own, so it holds up no other. */
+public final class DriverCalls {
+  static final int MOST_OF_SECRET = 8;
+  private static final int MOST_OF_DRIVER = 32;
+
+  /** Not final: the agent hears by its assignments if the task is to stop. */
+  private static final SecretValue NOT_DUE =
+      SecretValue.later("the leader does not expect this node to start the task with it");
+
+  private final Proposals proposals;
+  private final SecretDrivers drivers;
+  private final CallCounts calls = new CallCounts();
+
+  public DriverCalls(Proposals proposals, SecretDrivers drivers) {
+    this.proposals = proposals;
+    this.drivers = drivers;
+  }
+
+  /** Does not block, and answers once. */
+  void ask(NodeId node, SecretValue.Wanted wanted, Consumer<SecretValue> answer) {
+    Optional<DriverRequest> request;
+    try {
+      request = DriverRequest.of(proposals.stale(), node, wanted);
+    } catch (RejectedException noManager) {
+      request = Optional.empty();
+    }
+    if (request.isEmpty()) {
+      answer.accept(NOT_DUE);
+      return;
+    }
+    Map<Object, Integer> limits =
+        Map.of(wanted, 1, wanted.secret(), MOST_OF_SECRET, request.get().driver(), MOST_OF_DRIVER);
+    if (!calls.enter(limits, Duration.ZERO)) {
+      answer.accept(SecretValue.BUSY);
+      return;
+    }
+    Threads.daemon("waggle-secret-driver", () -> answer.accept(call(node, wanted, limits))).start();
+  }
+
+  /** Decides again with a quorum: a deposed leader must not serve a task that has ended. */
+  private SecretValue call(NodeId node, SecretValue.Wanted wanted, Map<Object, Integer> limits) {
+    try {
+      return DriverRequest.of(proposals.read(), node, wanted)
+          .map(request -> drivers.get(request.driver(), request.fields()))
+          .orElse(NOT_DUE);
+    } catch (RejectedException e) {
+      return SecretValue.NO_LEADER;
+    } finally {
+      calls.leave(limits);
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package dev.waggle.manager.adapter.agentlink;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.dispatch.SecretValue;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.model.id.NodeId;
+import jakarta.inject.Inject;
+import jakarta.servlet.annotation.WebServlet;
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Where agents ask for the values of secrets that have a driver. */
+@WebServlet(urlPatterns = Paths.SECRET_VALUE, asyncSupported = true)
+public final class SecretValueEndpoint extends HttpServlet {
+  private static final long serialVersionUID = 1L;
+  private static final int MOST_BODY = 1 << 10;
+
+  private final transient DriverCalls calls;
+
+  @Inject
+  public SecretValueEndpoint(DriverCalls calls) {
+    this.calls = calls;
+  }
+
+  @Override
+  protected void service(HttpServletRequest request, HttpServletResponse response)
+      throws IOException {
+    Optional<NodeId> node = AgentEndpoint.caller(request);
+    if (node.isEmpty()) {
+      Answers.fail(response, 403, AgentEndpoint.NOT_A_NODE);
+      return;
+    }
+    if (!request.getMethod().equals("POST")) {
+      Answers.fail(response, 404, "page not found");
+      return;
+    }
+    SecretValue.Wanted wanted;
+    try {
+      wanted =
+          EngineJson.log()
+              .fromJson(request.getInputStream().readNBytes(MOST_BODY), SecretValue.Wanted.class);
+    } catch (MalformedJsonException | IllegalArgumentException e) {
+      Answers.fail(response, 400, String.valueOf(e.getMessage()));
+      return;
+    }
+    LateAnswer answer = LateAnswer.to(request, SecretValue.WHOLE_TIMEOUT.toMillis());
+    calls.ask(
+        node.get(),
+        wanted,
+        value ->
+            answer.give(late -> Answers.write(late, 200, EngineJson.log().toJsonBytes(value))));
+  }
+}

@@ -1,0 +1,16 @@
+package dev.waggle.manager.core.cluster;
+
+import dev.waggle.dispatch.SecretValue;
+import dev.waggle.manager.core.decision.RejectedException;
+import java.util.Map;
+
+/** Port: the plugins of this host's engine that give secrets their values. Calls block. */
+public interface SecretDrivers {
+  /** Throws a {@link RejectedException} with Docker's words if the driver cannot be used. */
+  void require(String driver);
+
+  /**
+   * @param request the fields of {@code SecretProvider.GetSecret}
+   */
+  SecretValue get(String driver, Map<String, Object> request);
+}

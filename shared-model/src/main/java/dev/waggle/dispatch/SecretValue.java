@@ -1,0 +1,40 @@
+package dev.waggle.dispatch;
+
+import dev.waggle.model.id.SecretId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.spec.Payload;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What the leader got from a secret's driver for one task. Nobody stores it.
+ *
+ * @param error why there is no value
+ * @param temporary whether the task waits and asks again; else it fails
+ */
+public record SecretValue(Optional<Payload> value, String error, boolean temporary) {
+  /** How long the leader waits for a plugin. */
+  public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  /** The same with the time for the quorum and the engine. */
+  public static final Duration WHOLE_TIMEOUT = TIMEOUT.plusSeconds(20);
+
+  public static final SecretValue BUSY = later("it is busy with other tasks");
+
+  public static final SecretValue NO_LEADER = later("no leader answers");
+
+  /** What an agent asks. */
+  public record Wanted(TaskId task, SecretId secret) {}
+
+  public static SecretValue of(Payload value) {
+    return new SecretValue(Optional.of(value), "", false);
+  }
+
+  public static SecretValue failed(String error) {
+    return new SecretValue(Optional.empty(), error, false);
+  }
+
+  public static SecretValue later(String error) {
+    return new SecretValue(Optional.empty(), error, true);
+  }
+}

@@ -1,0 +1,42 @@
+package dev.waggle.node;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Limits the calls that are under way, by several keys at once. Thread-safe. */
+public final class CallCounts {
+  private final Map<Object, Integer> open = new HashMap<>();
+
+  /**
+   * Counts a call under each key, or under none if one stays at its limit.
+   *
+   * @param limits the most calls for each key
+   */
+  public synchronized boolean enter(Map<Object, Integer> limits, Duration patience) {
+    long deadline = System.nanoTime() + patience.toNanos();
+    while (limits.entrySet().stream()
+        .anyMatch(limit -> open.getOrDefault(limit.getKey(), 0) >= limit.getValue())) {
+      long left = deadline - System.nanoTime();
+      if (left <= 0) {
+        return false;
+      }
+      try {
+        TimeUnit.NANOSECONDS.timedWait(this, left);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        return false;
+      }
+    }
+    limits.keySet().forEach(key -> open.merge(key, 1, Integer::sum));
+    return true;
+  }
+
+  public synchronized void leave(Map<Object, Integer> limits) {
+    limits
+        .keySet()
+        .forEach(key -> open.computeIfPresent(key, (same, count) -> count > 1 ? count - 1 : null));
+    notifyAll();
+  }
+}
