@@ -20,7 +20,10 @@ import dev.waggle.model.template.TemplateScope;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** What a task is given of all that its node has; a task sees only what its own spec names. */
 public final class TaskContent {
@@ -141,47 +144,47 @@ public final class TaskContent {
     }
   }
 
+  /** A loop may call these functions many times, so none searches the spec. */
   private TemplateScope payloadScope() {
-    // Expanded once: a loop may ask for variables many times.
-    ContainerSpec given = expanded().task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+    Map<String, String> variables = variables();
+    Function<String, String> secrets = idsByTarget(true);
+    Function<String, String> configs = idsByTarget(false);
+    // The bytes themselves, also of a templated one: nothing is expanded twice.
     return TaskScope.of(assigned, supply)
         .withFunctions(
-            this::secretAt,
-            this::configAt,
-            name -> variable(given, name).getBytes(StandardCharsets.UTF_8));
+            secrets.andThen(id -> named(storedSecret(id).spec().data())),
+            configs.andThen(id -> named(storedConfig(id).spec().data())),
+            name -> variables.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The bytes themselves, also of a templated one: nothing is expanded twice. */
-  private byte[] secretAt(String target) {
-    return target(true, target)
-        .map(reference -> named(storedSecret(reference.id()).spec().data()))
-        .orElseThrow(() -> new IllegalArgumentException("secret target " + target + " not found"));
-  }
-
-  private byte[] configAt(String target) {
-    return target(false, target)
-        .map(reference -> named(storedConfig(reference.id()).spec().data()))
-        .orElseThrow(() -> new IllegalArgumentException("config target " + target + " not found"));
-  }
-
-  private Optional<Reference> target(boolean secret, String target) {
-    return FilePlaces.references(container)
-        .filter(reference -> reference.secret() == secret)
-        .filter(reference -> reference.file().name().equals(Optional.of(target)))
-        .findFirst();
+  private Function<String, String> idsByTarget(boolean secret) {
+    Map<String, String> ids = new TreeMap<>();
+    FilePlaces.references(container)
+        .filter(used -> used.secret() == secret)
+        .forEach(
+            used -> used.file().name().ifPresent(target -> ids.putIfAbsent(target, used.id())));
+    return target -> {
+      String id = ids.get(target);
+      if (id == null) {
+        throw new IllegalArgumentException(
+            (secret ? "secret" : "config") + " target " + target + " not found");
+      }
+      return id;
+    };
   }
 
   private static byte[] named(Optional<Payload> data) {
     return data.map(Payload::bytes).orElseGet(() -> new byte[0]);
   }
 
-  /** As the container gets it; one that is not set is empty. */
-  private static String variable(ContainerSpec given, String name) {
-    return given.env().orElse(List.of()).stream()
+  /** As the container gets them. */
+  private Map<String, String> variables() {
+    ContainerSpec given = expanded().task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
+    Map<String, String> variables = new TreeMap<>();
+    given.env().orElse(List.of()).stream()
         .map(line -> line.split("=", 2))
-        .filter(parts -> parts.length == 2 && parts[0].equals(name))
-        .map(parts -> parts[1])
-        .findFirst()
-        .orElse("");
+        .filter(parts -> parts.length == 2)
+        .forEach(parts -> variables.putIfAbsent(parts[0], parts[1]));
+    return variables;
   }
 }

@@ -22,10 +22,12 @@ import dev.waggle.model.spec.container.FileTarget;
 import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.task.TaskState;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class TaskContentTest {
   private static final SecretId PW = new SecretId("1".repeat(25));
@@ -243,5 +245,19 @@ class TaskContentTest {
             ContentFault.class, fault -> assertThat(fault.isTemporary()).isTrue());
     AssignedTask plain = task(ContainerSpec.of("a"));
     assertThat(TaskContent.expanded(plain, NodeSupply.NOTHING)).isSameAs(plain);
+  }
+
+  /** The limit of work counts a lookup as one step. With a search for each, this takes minutes. */
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void a_loop_does_not_search_the_spec_at_each_turn() {
+    AssignedTask task =
+        task(
+            ContainerSpec.of("alpine")
+                .withEnv(Collections.nCopies(100_000, "A=b"))
+                .withSecrets(List.of(use(TEMPLATED, target("t", "0", 292)))));
+    Payload loop = bytes("{{range 999999}}{{env `NO`}}{{end}}");
+    assertThat(failure(task, supply(secret(TEMPLATED, loop, Optional.of("golang")))))
+        .contains("too much work");
   }
 }
