@@ -128,7 +128,8 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   private boolean asksForNewOne(T stored, PayloadSpec sent) {
     return Replacing.isAskedBy(sent)
         && stored.name().equals(sent.nameOrEmpty())
-        && PayloadRules.hasOtherData(stored.spec(), sent);
+        && (PayloadRules.hasOtherData(stored.spec(), sent)
+            || PayloadRules.hasOtherDriver(stored.spec(), sent));
   }
 
   private Verdict<I> renew(Draft draft, T stored, long version, T next, DecisionContext context) {

@@ -63,6 +63,10 @@ final class PayloadRules {
         && !stored.data().equals(sent.data());
   }
 
+  static boolean hasOtherDriver(PayloadSpec stored, PayloadSpec sent) {
+    return sent.driverName().isPresent() && !stored.driverName().equals(sent.driverName());
+  }
+
   /** Why it cannot be changed from this version on. */
   static Optional<Rejection> outOfSequence(Draft draft, StoredObject stored, long version) {
     return draft.isCurrent(stored, version)

@@ -19,8 +19,10 @@ import dev.waggle.manager.core.dispatch.AssignmentFeed;
 import dev.waggle.manager.core.schedule.PlacementReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;
@@ -110,5 +112,24 @@ class DrivenSecretTest {
       assertThatThrownBy(() -> EngineJson.log().fromJson(json, SecretValue.Wanted.class))
           .isInstanceOfAny(MalformedJsonException.class, IllegalArgumentException.class);
     }
+  }
+
+  @Test
+  void an_update_with_the_label_moves_a_secret_to_a_driver_and_back() {
+    CommandRunner runner = new CommandRunner(ofFormat(5));
+    SecretSpec driven = Driven.SPEC.withLabels(Map.of("dev.waggle.on-change", "replace"));
+    SecretSpec stored =
+        driven.withDriver(Optional.empty()).withData(Optional.of(Payloads.bytes("old")));
+    runner.done(SecretCommands.create(stored));
+    Secret moved = updated(runner, driven);
+    assertThat(moved.spec().driverName()).contains("vault");
+    assertThat(updated(runner, driven).id()).isEqualTo(moved.id());
+    assertThat(updated(runner, stored).spec().driverName()).isEmpty();
+  }
+
+  private static Secret updated(CommandRunner runner, SecretSpec spec) {
+    long version = runner.state().secretNamed("echo").orElseThrow().version().index();
+    runner.done(SecretCommands.update("echo", version, spec));
+    return runner.state().secretNamed("echo").orElseThrow();
   }
 }
