@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
 import dev.waggle.manager.adapter.rest.write.Sent;
-import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Proposals;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
@@ -27,16 +26,14 @@ public abstract class PayloadResource {
     this.write = write;
   }
 
-  /** Refuses a valid spec for a reason outside the state. */
-  void checkNew(byte[] body) {}
+  /** Throws if that driver cannot be used. Only secrets have one. */
+  void requireDriver(String driver) {}
 
   @POST
   @Path("create")
   public Response create(@Context HttpServletRequest request, byte[] body) {
     Sent sent = ApiVersionFilter.sent(request, body, Optional.empty());
-    Command<?> create = write.create(sent);
-    checkNew(body);
-    Object id = proposals.submit(create);
+    Object id = proposals.submit(write.create(sent, this::requireDriver));
     return ObjectWarnings.added(
         Response.status(201).entity(Map.of("ID", id.toString())).build(), write.warnings(body));
   }
@@ -47,7 +44,7 @@ public abstract class PayloadResource {
       @PathParam("id") String id,
       @QueryParam("version") @DefaultValue("") String version,
       byte[] body) {
-    proposals.submit(write.update(id, version, body));
+    proposals.submit(write.update(id, version, body, this::requireDriver));
     return ObjectWarnings.added(EmptyAnswer.ok(), write.warnings(body));
   }
 

@@ -6,7 +6,6 @@ import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.SecretList;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.spec.SecretSpec;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -28,14 +27,9 @@ public class SecretsResource extends PayloadResource {
   }
 
   @Override
-  void checkNew(byte[] body) {
-    RequestBody.decode(body, SecretSpec.class)
-        .driverName()
-        .ifPresent(
-            driver -> {
-              proposals.stale(); // a node that is no manager says that first
-              engine.secretDrivers().require(driver);
-            });
+  void requireDriver(String driver) {
+    proposals.stale(); // a node that is no manager says that first
+    engine.secretDrivers().require(driver);
   }
 
   @GET

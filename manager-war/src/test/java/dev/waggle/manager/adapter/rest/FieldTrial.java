@@ -82,8 +82,10 @@ final class FieldTrial {
     swarm.with("n2", "n3");
     equip();
     createNetwork(root == NetworkCreateRequest.class ? json : "{\"Name\":\"net\"}");
-    String secret = swarm.done(PayloadWrite.SECRETS.create(sent(payload()))).toString();
-    String config = swarm.done(PayloadWrite.CONFIGS.create(sent(payload()))).toString();
+    String secret =
+        swarm.done(PayloadWrite.SECRETS.create(sent(payload()), driver -> {})).toString();
+    String config =
+        swarm.done(PayloadWrite.CONFIGS.create(sent(payload()), driver -> {})).toString();
     if (root == ServiceSpec.class) {
       createService(json.replace("1".repeat(25), json.contains("Secrets") ? secret : config));
       return;
@@ -94,7 +96,7 @@ final class FieldTrial {
       updateSwarm(json);
     } else if (root != NetworkCreateRequest.class) {
       PayloadWrite<?> kind = root == SecretSpec.class ? PayloadWrite.SECRETS : PayloadWrite.CONFIGS;
-      swarm.done(kind.create(sent(json)));
+      swarm.done(kind.create(sent(json), driver -> {}));
       warnings.addAll(kind.warnings(bytes(json)));
     }
   }

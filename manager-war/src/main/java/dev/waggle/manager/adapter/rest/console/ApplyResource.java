@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest.console;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Requests;
+import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.cluster.ManagerView;
 import dev.waggle.manager.core.decision.Proposals;
 import jakarta.inject.Inject;
@@ -15,17 +16,19 @@ import jakarta.ws.rs.Path;
 public class ApplyResource {
   private final Proposals proposals;
   private final ManagerView managers;
+  private final HostEngine engine;
 
   @Inject
-  public ApplyResource(Proposals proposals, ManagerView managers) {
+  public ApplyResource(Proposals proposals, ManagerView managers, HostEngine engine) {
     this.proposals = proposals;
     this.managers = managers;
+    this.engine = engine;
   }
 
   /** The gate admits only administrators. */
   @POST
   public Requests.Answers apply(byte[] body) {
-    Requests requests = Requests.parse(body, managers::log, true);
+    Requests requests = Requests.parse(body, managers::log, engine.secretDrivers()::require, true);
     return requests.answers(proposals.submit(requests.command()));
   }
 }

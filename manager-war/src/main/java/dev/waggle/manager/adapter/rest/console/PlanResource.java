@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest.console;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Requests;
+import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.cluster.ManagerView;
 import dev.waggle.manager.core.forecast.Forecaster;
 import dev.waggle.manager.core.forecast.Plan;
@@ -21,16 +22,23 @@ import jakarta.ws.rs.core.SecurityContext;
 public class PlanResource {
   private final Forecaster forecaster;
   private final ManagerView managers;
+  private final HostEngine engine;
 
   @Inject
-  public PlanResource(Forecaster forecaster, ManagerView managers) {
+  public PlanResource(Forecaster forecaster, ManagerView managers, HostEngine engine) {
     this.forecaster = forecaster;
     this.managers = managers;
+    this.engine = engine;
   }
 
   @POST
   public Plan plan(@Context SecurityContext caller, byte[] body) {
     return forecaster.plan(
-        Requests.parse(body, managers::log, caller.isUserInRole("administrator")).command());
+        Requests.parse(
+                body,
+                managers::log,
+                engine.secretDrivers()::require,
+                caller.isUserInRole("administrator"))
+            .command());
   }
 }

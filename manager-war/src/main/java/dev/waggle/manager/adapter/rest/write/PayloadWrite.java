@@ -6,10 +6,12 @@ import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.payload.ConfigCommands;
 import dev.waggle.manager.core.payload.SecretCommands;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -59,17 +61,25 @@ public final class PayloadWrite<S extends PayloadSpec> {
     this.remove = remove;
   }
 
-  public Command<?> create(Sent sent) {
+  /**
+   * @param requireDriver throws if that secret driver cannot be used
+   */
+  public Command<?> create(Sent sent, Consumer<String> requireDriver) {
     S spec = sent.decode(specType);
     if (spec.templating().isPresent() && sent.version().isBelow(TEMPLATING_SINCE)) {
       throw Fields.refused(
           kind + " templating is not supported on the specified API version: " + sent.version());
     }
-    return create.apply(spec);
+    Command<?> command = create.apply(spec);
+    spec.driverName().ifPresent(requireDriver);
+    return command;
   }
 
-  public Command<?> update(String id, String version, byte[] body) {
+  public Command<?> update(String id, String version, byte[] body, Consumer<String> requireDriver) {
     S spec = RequestBody.decode(body, specType);
+    if (spec.labelsOrEmpty().containsKey(Label.ON_CHANGE.key())) {
+      spec.driverName().ifPresent(requireDriver); // it may become a new secret
+    }
     return update.of(id, VersionParameter.parseShort(kind, version), spec);
   }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -52,11 +53,16 @@ public final class Requests {
    * Checks all that can be checked without the state.
    *
    * @param log asked on the control thread, before a manager is demoted
+   * @param requireDriver throws if that secret driver cannot be used
    * @param administrator false for one who must not learn specs and secrets: a plan would say
    *     whether a guess differs from them
    * @throws RejectedException with the first fault, and the number of its request
    */
-  public static Requests parse(byte[] body, Supplier<LogMembers> log, boolean administrator) {
+  public static Requests parse(
+      byte[] body,
+      Supplier<LogMembers> log,
+      Consumer<String> requireDriver,
+      boolean administrator) {
     Fields fields = Fields.of(body, "Requests", "Versions");
     List<Fields.Members> requests = fields.objects("Requests");
     if (requests.isEmpty() || requests.size() > MOST) {
@@ -69,7 +75,7 @@ public final class Requests {
     List<Write> writes = new ArrayList<>();
     for (Fields.Members request : requests) {
       try {
-        writes.add(write(request, log, administrator));
+        writes.add(write(request, log, requireDriver, administrator));
       } catch (RejectedException fault) {
         throw new RejectedException(
             AllOrNone.numbered(writes.size() + 1, requests.size(), fault.rejection()));
@@ -79,7 +85,10 @@ public final class Requests {
   }
 
   private static Write write(
-      Fields.Members request, Supplier<LogMembers> log, boolean administrator) {
+      Fields.Members request,
+      Supplier<LogMembers> log,
+      Consumer<String> requireDriver,
+      boolean administrator) {
     Fields fields = Fields.of(request, "Method", "Path", "Body", "RegistryAuth");
     String method = fields.text("Method").orElse("");
     String target = fields.text("Path").orElse("");
@@ -98,7 +107,7 @@ public final class Requests {
             Payload.owning(body), ApiVersion.HIGHEST, false, fields.text("RegistryAuth"), true);
     String id = decoded(row.idIn(parts[0]).orElseThrow().replace("+", "%2B"));
     Map<String, String> query = parts.length > 1 ? query(parts[1]) : Map.of();
-    WriteTable.Call call = new WriteTable.Call(id, query, sent, log, administrator);
+    WriteTable.Call call = new WriteTable.Call(id, query, sent, log, requireDriver, administrator);
     return new Write(row.status(), row.command().apply(call));
   }
 

@@ -14,6 +14,7 @@ import dev.waggle.model.id.ServiceId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -32,6 +33,7 @@ final class WriteTable {
       Map<String, String> query,
       Sent sent,
       Supplier<LogMembers> log,
+      Consumer<String> requireDriver,
       boolean administrator) {
     String parameter(String name) {
       return query.getOrDefault(name, "");
@@ -81,15 +83,23 @@ final class WriteTable {
               call ->
                   NodeWrite.update(call.id(), call.parameter(VERSION), call.body(), call.log())),
           removes("/nodes/{id}", 200, call -> NodeWrite.remove(call.id(), call.parameter("force"))),
-          creates("/secrets/create", call -> PayloadWrite.SECRETS.create(call.sent())),
+          creates(
+              "/secrets/create",
+              call -> PayloadWrite.SECRETS.create(call.sent(), call.requireDriver())),
           changes(
               "/secrets/{id}/update",
-              call -> PayloadWrite.SECRETS.update(call.id(), call.parameter(VERSION), call.body())),
+              call ->
+                  PayloadWrite.SECRETS.update(
+                      call.id(), call.parameter(VERSION), call.body(), call.requireDriver())),
           removes("/secrets/{id}", 204, call -> PayloadWrite.SECRETS.remove(call.id())),
-          creates("/configs/create", call -> PayloadWrite.CONFIGS.create(call.sent())),
+          creates(
+              "/configs/create",
+              call -> PayloadWrite.CONFIGS.create(call.sent(), call.requireDriver())),
           changes(
               "/configs/{id}/update",
-              call -> PayloadWrite.CONFIGS.update(call.id(), call.parameter(VERSION), call.body())),
+              call ->
+                  PayloadWrite.CONFIGS.update(
+                      call.id(), call.parameter(VERSION), call.body(), call.requireDriver())),
           removes("/configs/{id}", 204, call -> PayloadWrite.CONFIGS.remove(call.id())),
           removes("/networks/{id}", 204, call -> removeNetwork(call.id())),
           changes(

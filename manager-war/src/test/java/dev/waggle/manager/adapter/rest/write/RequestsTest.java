@@ -40,7 +40,13 @@ class RequestsTest {
 
   private static Requests parse(String body, boolean administrator) {
     byte[] json = body.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-    return Requests.parse(json, () -> LogMembers.NONE, administrator);
+    return Requests.parse(
+        json,
+        () -> LogMembers.NONE,
+        driver -> {
+          throw Fields.refused("no " + driver);
+        },
+        administrator);
   }
 
   private static String all(String... requests) {
@@ -213,5 +219,18 @@ class RequestsTest {
     for (String body : List.of("", all(), all(many))) {
       assertThat(refusal(body, true)).endsWith("must list 1 to 100 requests");
     }
+  }
+
+  @Test
+  void a_write_that_may_make_a_secret_needs_its_driver() {
+    String spec = "{'Name':'pw','Driver':{'Name':'vault'},'Labels':{LABEL}}";
+    String plain = spec.replace("LABEL", "");
+    String replacing = spec.replace("LABEL", "'dev.waggle.on-change':'replace'");
+    String update = "/secrets/pw/update?version=1";
+    assertThat(refusal(all(SECRET, post("/secrets/create", plain)), true))
+        .endsWith("request 2: no vault");
+    assertThat(refusal(all(post(update, replacing)), true)).endsWith("no vault");
+    assertThat(refusal(all(post(update, plain)), true)).startsWith("NOT_FOUND");
+    assertThat(refusal(all(post("/secrets/create", plain)), false)).startsWith("FORBIDDEN");
   }
 }
