@@ -23,6 +23,8 @@ public record SecretValue(Optional<Payload> value, String error, boolean tempora
 
   public static final SecretValue NO_LEADER = later("no leader answers");
 
+  private static final String REFUSED = "the plugin answered an error";
+
   /** What an agent asks. */
   public record Wanted(TaskId task, SecretId secret) {}
 
@@ -36,5 +38,18 @@ public record SecretValue(Optional<Payload> value, String error, boolean tempora
 
   public static SecretValue later(String error) {
     return new SecretValue(Optional.empty(), error, true);
+  }
+
+  /** With the plugin's own words. */
+  public static SecretValue refused(String words) {
+    return failed(REFUSED + ": " + words);
+  }
+
+  /** A task's error as everybody may read it: a plugin may quote a label, a token or the value. */
+  public static String withoutPluginWords(String error) {
+    int at = error.indexOf(REFUSED + ": ");
+    return at < 0
+        ? error
+        : error.substring(0, at) + REFUSED + "; docker service ps --no-trunc shows it";
   }
 }

@@ -39,6 +39,8 @@ final class FieldNames {
           "Lapse",
           "LogOrder.selection",
           "Wish",
+          "PluginManifest.capabilities",
+          "Implements",
           "InstalledPlugin.id",
           "Id",
           "InstalledPluginConfig.api",

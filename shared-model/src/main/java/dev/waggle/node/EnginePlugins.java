@@ -22,11 +22,20 @@ public final class EnginePlugins {
   private final Path sockets;
 
   /** The engine has answered, and has no such plugin to offer. The message is Docker's. */
-  public static final class UnusableException extends IOException {
+  public static class UnusableException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    UnusableException(String message) {
+    public UnusableException(String message) {
       super(message);
+    }
+  }
+
+  /** The engine manages no plugin of that name. */
+  public static final class MissingException extends UnusableException {
+    private static final long serialVersionUID = 1L;
+
+    MissingException(String name) {
+      super("plugin \"" + name + "\" not found");
     }
   }
 
@@ -99,6 +108,6 @@ public final class EnginePlugins {
   }
 
   public static UnusableException notFound(String name) {
-    return new UnusableException("plugin \"" + name + "\" not found");
+    return new MissingException(name);
   }
 }

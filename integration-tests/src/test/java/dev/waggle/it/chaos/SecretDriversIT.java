@@ -37,6 +37,7 @@ class SecretDriversIT {
       "service create -d --no-resolve-image --stop-grace-period 1s ";
   private static final String SEEN =
       "sh -c 'hostname; echo \"$LABELS\"; cat /page /run/secrets/template'";
+  private static final String LEGACY = "/run/docker/plugins/waggle-test.sock";
   private static final List<String> REFUSED =
       List.of(
           "secret create -d nope a",
@@ -59,6 +60,7 @@ class SecretDriversIT {
               "docker plugin create vault " + directory + "/plugin && docker plugin enable vault")
           .required();
     }
+    swarm.on(1, "setsid -f tools/secret-plugin " + LEGACY + " >/dev/null 2>&1");
     Client docker = swarm.engine(1);
     docker
         .shell(
@@ -67,7 +69,7 @@ class SecretDriversIT {
       touch plugin/rootfs/other; docker plugin create off plugin
       docker swarm init --advertise-addr eth0
       for mode in own echo error nonsense empty hang; do docker secret create -d vault -l mode=$mode $mode; done
-      docker secret create -d vault -l mode=template --template-driver golang template
+      docker secret create -d waggle-test -l mode=template --template-driver golang template
       echo '{{block "b" secret "own"}}{{slice . 7 16 | js}}{{end}} {{.Context.Task.Slot}}' |
         docker config create --template-driver golang page -
       docker CREATE --name web -l tier=front -l 'a=<' --hostname 'h{{printf "%02s" .Task.Slot}}' \\
@@ -92,6 +94,7 @@ class SecretDriversIT {
     if (swarm != null) {
       // Its socket's directory is outside of the machine's.
       ALL.forEach(host -> swarm.engine(host).docker("plugin rm -f vault"));
+      swarm.on(1, "rm -f " + LEGACY);
       swarm.close();
     }
   }
@@ -164,7 +167,7 @@ class SecretDriversIT {
     }
     String failed =
         "Failed.*starting container failed: unable to get secret from secret store: secret \\w+ not found: driver vault: ";
-    awaitSaid("error", failed + "the vault is sealed");
+    awaitSaid("error", failed + "the plugin answered an error: the vault is sealed");
     awaitSaid("nonsense", failed + "its answer");
     awaitSaid("empty", failed + "secret data must be larger than 0");
     replaceTasks();

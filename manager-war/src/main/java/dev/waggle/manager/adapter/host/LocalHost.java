@@ -104,7 +104,11 @@ public final class LocalHost implements HostEngine {
 
   @Override
   public SecretDrivers secretDrivers() {
-    return new SecretPlugins(engine.map(EnginePlugins::new), hostname, SecretValue.TIMEOUT);
+    return new SecretPlugins(
+        engine.map(EnginePlugins::new),
+        new LegacyPlugins(Path.of("/")),
+        hostname,
+        SecretValue.TIMEOUT);
   }
 
   @Override

@@ -25,10 +25,10 @@ import java.util.Optional;
  *
  * @param plugins empty on the process runtime
  */
-public record SecretPlugins(Optional<EnginePlugins> plugins, String hostname, Duration timeout)
+public record SecretPlugins(
+    Optional<EnginePlugins> plugins, LegacyPlugins legacy, String hostname, Duration timeout)
     implements SecretDrivers {
   private static final String CAPABILITY = "secretprovider";
-  private static final String ACCEPT = "Accept: application/vnd.docker.plugins.v1.2+json";
 
   /** The largest value in base64, and some room. */
   private static final int MOST_BYTES = 700_000;
@@ -47,7 +47,12 @@ public record SecretPlugins(Optional<EnginePlugins> plugins, String hostname, Du
   }
 
   private Path socket(String driver) throws IOException {
-    return plugins.orElseThrow(() -> EnginePlugins.notFound(driver)).socket(driver, CAPABILITY);
+    EnginePlugins managed = plugins.orElseThrow(() -> EnginePlugins.notFound(driver));
+    try {
+      return managed.socket(driver, CAPABILITY);
+    } catch (EnginePlugins.MissingException e) {
+      return legacy.socket(driver, CAPABILITY);
+    }
   }
 
   @Override
@@ -55,7 +60,7 @@ public record SecretPlugins(Optional<EnginePlugins> plugins, String hostname, Du
     String body = EngineJson.api().toJson(request);
     try (LocalHttpExchange call =
         new LocalHttp(socket(driver))
-            .send("POST", "/SecretProvider.GetSecret", body, timeout, ACCEPT)) {
+            .send("POST", "/SecretProvider.GetSecret", body, timeout, LegacyPlugins.ACCEPT)) {
       return valueOf(call.answer(MOST_BYTES));
     } catch (EnginePlugins.UnusableException e) {
       return SecretValue.failed(
@@ -79,7 +84,7 @@ public record SecretPlugins(Optional<EnginePlugins> plugins, String hostname, Du
       return unreadable;
     }
     if (!reply.err().orElse("").isEmpty()) {
-      return SecretValue.failed(Brief.text(reply.err().get()));
+      return SecretValue.refused(Brief.text(reply.err().get()));
     }
     if (answer.status() != 200) {
       return unreadable;

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.history;
 
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Printable;
@@ -92,9 +93,12 @@ public final class TaskErrors {
     return ANY_VALUE.matcher(text).replaceAll("=" + MORE);
   }
 
-  /** A template's error has its text escaped, and parts of it: no search would find those. */
+  /**
+   * A template's error has its text escaped, and parts of it: no search would find those. Nor would
+   * it find what a secret driver quotes.
+   */
   public static String withoutTemplates(String message) {
-    String text = PayloadErrors.withoutContent(message);
+    String text = PayloadErrors.withoutContent(SecretValue.withoutPluginWords(message));
     Matcher template = TEMPLATE.matcher(text);
     if (!template.find()) {
       return text;

@@ -32,7 +32,10 @@ class SecretPluginsTest {
     try (FakeNode engine =
         new FakeNode(directory.resolve("engine"), request -> "HTTP/1.1 200 OK\r\n\r\n" + PLUGIN)) {
       return new SecretPlugins(
-              Optional.of(new EnginePlugins(engine.socket(), directory)), "m1", timeout)
+              Optional.of(new EnginePlugins(engine.socket(), directory)),
+              new LegacyPlugins(directory),
+              "m1",
+              timeout)
           .get("vault", Map.of());
     }
   }
@@ -63,8 +66,8 @@ class SecretPluginsTest {
       delimiter = '|',
       textBlock =
           """
-     200 | {"Err":"sealed","Value":"hush"} | sealed
-     500 | {"Err":"sealed"} | sealed
+     200 | {"Err":"sealed","Value":"hush"} | an error: sealed
+     500 | {"Err":"sealed"} | an error: sealed
      500 | {"Value":"hush"} | status 500
      200 | {"Value":"hush!"} | is not a secret
      200 | ["hush"] | is not a secret

@@ -4,6 +4,7 @@ import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Brief;
+import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.RetainedSpec;
@@ -136,5 +137,13 @@ class TaskErrorsTest {
   void a_message_is_cleaned_without_its_spec_and_then_stays(String stored, String cleaned) {
     assertThat(TaskErrors.unquoted(stored)).isEqualTo(cleaned);
     assertThat(TaskErrors.unquoted(cleaned)).isEqualTo(cleaned);
+  }
+
+  @Test
+  void the_words_of_a_secret_driver_are_neither_shown_nor_kept() {
+    String error = "driver vault: " + SecretValue.refused("bad token hush").error();
+    String shown = TaskErrors.hidden(error, spec());
+    assertThat(shown).startsWith("driver vault: ").doesNotContain("hush");
+    assertThat(TaskErrors.unquoted(error)).isEqualTo(TaskErrors.unquoted(shown)).isEqualTo(shown);
   }
 }
