@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7' '-P!runtime') -pl ear/dist -am
 
-.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks secret-drivers upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks volumes secret-drivers upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -72,6 +72,9 @@ chaos: ## check histories of API calls to three and five managers under faults f
 
 policies: ## deploy a stack for each policy on three real hosts, in 20 minutes (needs dockerd, docker-registry and root)
 	$(ITS) -Dit.test=PoliciesIT
+
+volumes: ## use cluster volumes with a CSI plugin on three real hosts, in six minutes (needs dockerd 23, python3-grpcio and root)
+	$(ITS) -Dit.test=ClusterVolumesIT
 
 stacks: ## deploy, roll back and export Compose files with waggle stack on three real hosts, in ten minutes (needs dockerd, docker-registry and root)
 	$(ITS) -Dit.test=StacksIT

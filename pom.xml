@@ -39,6 +39,8 @@
     <jgroups.version>5.4.13.Final</jgroups.version>
     <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
     <netty.version>4.1.141.Final</netty.version>
+    <grpc.version>1.82.4</grpc.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <jackson.version>2.21.9</jackson.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <pcollections.version>4.0.2</pcollections.version>
@@ -101,6 +103,50 @@
         <version>${jackson.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- A line that is built for Netty 4.1. It takes docker-java's Guava, and needs no annotations. -->
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-netty</artifactId>
+        <version>${grpc.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.google.guava</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.android</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.code.findbugs</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-stub</artifactId>
+        <version>${grpc.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
       </dependency>
       <!-- 4.1.x only: later lines lose output after a half-close of a unix socket. -->
       <dependency>

@@ -86,6 +86,8 @@ class ReleasedSchemaTest {
           "goes to agents that report on networks",
           "ManagerMessage.UnusedImages",
           "answers agents that ask about images",
+          "ManagerMessage.Volumes",
+          "goes to agents that read format 5",
           "ManagerMessage.Lean",
           "goes to agents that ask for it",
           "ManagerMessage.Packed",

@@ -2,6 +2,7 @@ package dev.waggle.dispatch;
 
 import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.dispatch.volume.VolumeOutcome;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Cluster;
@@ -88,6 +89,7 @@ public sealed interface AgentMessage {
    * @param usage empty unless there is a new sample, and from older versions
    * @param patience how long the agent waits for a silent assignment stream; empty for 3 s, and
    *     from older versions
+   * @param volumes empty without news of them, and from older versions
    */
   record Heartbeat(
       long sequence,
@@ -99,7 +101,8 @@ public sealed interface AgentMessage {
       Optional<NodeFaults> faults,
       Optional<ImageQuestion> images,
       Optional<UsageReport> usage,
-      Optional<Duration> patience)
+      Optional<Duration> patience,
+      Optional<List<VolumeOutcome>> volumes)
       implements AgentMessage {
     /** A manager refuses more: it parses on a thread that other connections need. */
     public static final int MOST_BYTES = 256 << 10;
@@ -126,6 +129,7 @@ public sealed interface AgentMessage {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 
@@ -133,22 +137,41 @@ public sealed interface AgentMessage {
     public Heartbeat with(NodeFaults found) {
       Optional<NodeFaults> any = Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE));
       return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, any, images, usage, patience);
+          sequence, refused, notReady, beside, remark, network, any, images, usage, patience,
+          volumes);
     }
 
     public Heartbeat asking(Optional<ImageQuestion> question) {
       return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, faults, question, usage, patience);
+          sequence, refused, notReady, beside, remark, network, faults, question, usage, patience,
+          volumes);
     }
 
     public Heartbeat reporting(Optional<UsageReport> sample) {
       return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, faults, images, sample, patience);
+          sequence, refused, notReady, beside, remark, network, faults, images, sample, patience,
+          volumes);
     }
 
     public Heartbeat waiting(Optional<Duration> limit) {
       return new Heartbeat(
-          sequence, refused, notReady, beside, remark, network, faults, images, usage, limit);
+          sequence, refused, notReady, beside, remark, network, faults, images, usage, limit,
+          volumes);
+    }
+
+    public Heartbeat answering(List<VolumeOutcome> outcomes) {
+      return new Heartbeat(
+          sequence,
+          refused,
+          notReady,
+          beside,
+          remark,
+          network,
+          faults,
+          images,
+          usage,
+          patience,
+          Optional.of(outcomes).filter(all -> !all.isEmpty()));
     }
 
     /** One that says nothing of networks. */

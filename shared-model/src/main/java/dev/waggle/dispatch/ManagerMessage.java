@@ -3,12 +3,14 @@ package dev.waggle.dispatch;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the leader says to an agent. */
@@ -146,6 +148,20 @@ public sealed interface ManagerMessage {
       implements ManagerMessage {
     public UnusedImages {
       ids = Copies.of(ids);
+    }
+  }
+
+  /**
+   * All orders about cluster volumes, in place of those before. Only for a node with a CSI plugin
+   * or an order, so older versions never get it.
+   *
+   * @param secrets those of the orders, by name
+   */
+  record Volumes(Fence fence, List<VolumeOrder> orders, Map<String, Payload> secrets)
+      implements ManagerMessage {
+    public Volumes {
+      orders = Copies.of(orders);
+      secrets = Copies.of(secrets);
     }
   }
 

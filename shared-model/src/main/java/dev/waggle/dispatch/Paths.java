@@ -48,6 +48,7 @@ public final class Paths {
   // What operators ask.
   public static final String HISTORY = V1 + "/history";
   public static final String PAST = V1 + "/past";
+  public static final String VOLUMES = V1 + "/volumes";
   public static final String SETTINGS = V1 + "/settings";
   public static final String ENLARGE_INGRESS = V1 + "/ingress/enlarge";
   public static final String CLIENTS = V1 + "/clients";

@@ -56,6 +56,8 @@ final class FieldNames {
           "NetworkInspect.options",
           "NetworkInspect.labels",
           "NetworkIpam.options",
+          "VolumeInspect.labels",
+          "VolumeInspect.options",
           "NetworkIpam.config");
 
   /** Left out of answers when zero, false or empty, although always there in the model. */

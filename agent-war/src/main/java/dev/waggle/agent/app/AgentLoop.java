@@ -76,6 +76,7 @@ final class AgentLoop
   private final NodeTasks tasks;
   private final DiskWatch disks;
   private final ImageCleaner images;
+  private final VolumeRunner volumes;
   private final EpochChoice epochs;
   private final Thread thread = Threads.daemon("waggle-agent", this::run);
   private Optional<Member> member = Optional.empty();
@@ -116,6 +117,9 @@ final class AgentLoop
     this.images =
         new ImageCleaner(
             config.dataDir(), ports.images(), runner::askPatiently, inbox::add, this::nowMillis);
+    this.volumes =
+        new VolumeRunner(
+            config.dataDir(), ports.storage(), runner::askPatiently, inbox::add, this::nowMillis);
     this.epochs = new EpochChoice(config.dataDir(), tasks, swarm);
     runner.use(new DriverValues(swarm::secretValue));
     engine.recall(kept);
@@ -197,6 +201,7 @@ final class AgentLoop
     Map<TaskId, LocalTask> all = tasks.tasks();
     ports.meter().measure(all.values(), swarm::measured);
     images.step(all, engine.facts().flatMap(EngineFacts::dataRoot));
+    volumes.step(all, swarm.hasSession(), engine.trouble().isEmpty());
     boolean well = show();
     requireEngineOfStranger();
     turnAtMillis =
@@ -271,6 +276,7 @@ final class AgentLoop
     LOG.log(Level.INFO, "this node has left the swarm: stopping and removing its tasks");
     swarm.leave();
     images.sweeper().left();
+    volumes.core().left();
     link = Optional.empty();
     perform(tasks.left(now()));
     flush();
@@ -286,6 +292,7 @@ final class AgentLoop
   /** Everything that a turn was told is written down at once: a force of the disk is dear. */
   private void flush() {
     runner.use(self.supply(engine.facts(), tasks.work()));
+    runner.use(volumes.core().mounts());
     effects.perform(List.copyOf(wanted), member.map(m -> m.identity().nodeId()), nowMillis());
     wanted.clear();
   }
@@ -306,7 +313,7 @@ final class AgentLoop
               tasks.tasks().values());
     }
     swarm.publish(
-        self.hello(member, link, engine.facts()),
+        self.hello(member, link, engine.facts()).map(volumes::completed),
         new AgentMessage.Heartbeat(
                 tasks.sequence(),
                 tasks.refused(),
@@ -315,6 +322,7 @@ final class AgentLoop
                 remarks(),
                 ports.networks().report())
             .with(faults)
+            .answering(volumes.core().outcomes())
             .asking(images.sweeper().question()));
     ports
         .condition()
@@ -333,6 +341,7 @@ final class AgentLoop
             epochs.remark().stream(), // first: the leader reads it, and cuts a long text
             disks.warnings(engine.facts().flatMap(EngineFacts::dataRoot), nowMillis()).stream(),
             images.sweeper().warning().stream(),
+            volumes.warning().stream(),
             remark.filter(said -> nowMillis() < remarkUntilMillis).stream())
         .flatMap(some -> some)
         .reduce((one, another) -> one + "; " + another);
@@ -376,6 +385,7 @@ final class AgentLoop
   @Override
   public void sessionOpened() {
     tasks.sessionStarted();
+    volumes.core().sessionStarted(nowMillis());
     ports.networks().expectWhole();
   }
 
@@ -387,6 +397,7 @@ final class AgentLoop
       images.sweeper().answered(answer, tasks.work());
     } else if (!(message instanceof ManagerMessage.Networks table)) {
       perform(tasks.told(message, now()));
+      volumes.core().told(message, tasks.work(), nowMillis());
       member.ifPresent(m -> epochs.heard(m.identity().nodeId(), now()));
     } else if (!AssignmentReducer.isAdmitted(tasks.work(), table.fence())) {
       ports.networks().expectWhole();

@@ -6,10 +6,12 @@ import dev.waggle.agent.adapter.observe.AgentCondition;
 import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.image.ImageStore;
+import dev.waggle.agent.core.volume.Storage;
 import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.node.NodeDirectory;
+import java.util.Optional;
 
 /**
  * Everything outside that the loop works with.
@@ -24,7 +26,8 @@ record AgentPorts(
     AgentCondition condition,
     NetworkCoordinator networks,
     ImageStore images,
-    UsageMeter meter) {
+    UsageMeter meter,
+    Optional<Storage> storage) {
 
   /** Makes the way to the managers of a swarm. */
   interface Dialer {

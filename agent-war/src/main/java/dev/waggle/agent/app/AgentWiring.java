@@ -1,5 +1,6 @@
 package dev.waggle.agent.app;
 
+import dev.waggle.agent.adapter.csi.EngineStorage;
 import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskContainers;
@@ -35,6 +36,7 @@ import dev.waggle.model.object.Network;
 import dev.waggle.model.usage.UsageReport;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.BootId;
+import dev.waggle.node.EnginePlugins;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.Leftovers;
 import dev.waggle.node.NodeDirectory;
@@ -166,7 +168,10 @@ public class AgentWiring {
                 condition,
                 coordinator,
                 clients.map(DockerEngine::imageStore).orElse(ImageStore.NONE),
-                meter));
+                meter,
+                clients
+                    .map(any -> Path.of(config.engine().getPath()))
+                    .map(at -> new EngineStorage(at, new EnginePlugins(at)))));
     agent = Optional.of(started);
     started.start();
   }

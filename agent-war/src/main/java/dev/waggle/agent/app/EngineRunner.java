@@ -14,6 +14,7 @@ import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
+import dev.waggle.agent.core.volume.TaskMounts;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.SecretValue;
 import dev.waggle.model.id.TaskId;
@@ -65,6 +66,7 @@ final class EngineRunner implements AutoCloseable {
   private final Map<TaskId, Operation> underWay = new ConcurrentHashMap<>();
   private volatile NodeSupply supply = NodeSupply.NOTHING;
   private volatile DriverValues drivers = new DriverValues(wanted -> SecretValue.NO_LEADER);
+  private volatile TaskMounts mounts = TaskMounts.NONE;
 
   /**
    * @param nanoCpus the node's share of the machine's processors, in billionths; empty for all
@@ -94,6 +96,10 @@ final class EngineRunner implements AutoCloseable {
     drivers = source;
   }
 
+  void use(TaskMounts now) {
+    mounts = now;
+  }
+
   /**
    * Begins an action.
    *
@@ -104,9 +110,12 @@ final class EngineRunner implements AutoCloseable {
     Operation operation = new Operation(task.id(), whenDone);
     underWay.put(task.id(), operation);
     EngineLink.recall(engine, task);
-    AssignedTask assigned = task.assigned();
+    AssignedTask assigned = mounts.bound(task.assigned());
     NodeSupply now = supply;
-    if (action instanceof TaskAction.Prepare) {
+    Optional<String> obstacle = mounts.obstacle(assigned, action);
+    if (obstacle.isPresent()) {
+      operation.run(waits, () -> StepOutcome.temporary(obstacle.get()), operation::end);
+    } else if (action instanceof TaskAction.Prepare) {
       operation.run(
           waits, () -> pulled(assigned, whenDone), () -> prepare(assigned, now, operation));
     } else if (action instanceof TaskAction.Stop || action instanceof TaskAction.Remove) {

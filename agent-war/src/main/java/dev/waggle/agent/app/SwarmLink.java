@@ -266,7 +266,9 @@ final class SwarmLink implements AutoCloseable {
   void publish(Optional<Hello> introduction, Heartbeat beat) {
     hello = introduction;
     boolean awaited =
-        !urgent(beat).equals(urgent(heartbeat)) || !beat.faults().equals(heartbeat.faults());
+        !urgent(beat).equals(urgent(heartbeat))
+            || !beat.faults().equals(heartbeat.faults())
+            || beat.volumes().isPresent() && !beat.volumes().equals(heartbeat.volumes());
     boolean confirms = !applied(beat).equals(applied(heartbeat));
     // A question expires, perhaps sooner than a long heartbeat period.
     boolean asks = beat.images().isPresent() && !beat.images().equals(heartbeat.images());

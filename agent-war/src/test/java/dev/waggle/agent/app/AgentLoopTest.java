@@ -131,7 +131,8 @@ class AgentLoopTest {
                 condition,
                 networks,
                 ImageStore.NONE,
-                meter));
+                meter,
+                Optional.empty()));
     started.start();
     return started;
   }

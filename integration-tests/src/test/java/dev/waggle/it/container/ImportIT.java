@@ -182,7 +182,11 @@ class ImportIT {
         directory.resolve("docker"),
         request -> {
           sentToDocker.add(request);
-          return OK + answers.get(request.split(" ", -1)[1]);
+          // The recorded swarms have no cluster volumes.
+          return OK
+              + (request.startsWith("GET /volumes ")
+                  ? "{}"
+                  : answers.get(request.split(" ", -1)[1]));
         });
   }
 

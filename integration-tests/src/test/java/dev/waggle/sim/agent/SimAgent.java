@@ -9,6 +9,9 @@ import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.node.Tick;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.agent.core.task.StepOutcome;
+import dev.waggle.agent.core.task.TaskAction;
+import dev.waggle.agent.core.volume.TaskMounts;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.Farewell;
@@ -31,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The shell around an agent's core: what managers want goes in, what the engine is to do out. */
@@ -45,6 +49,7 @@ public final class SimAgent {
   private final SimSession session;
   private final SimAlarm nextTick;
   private final SimTable table;
+  private final SimVolumes volumes;
   private final EngineAbsence absence = new EngineAbsence();
   private final EpochSteering steering;
   private boolean left;
@@ -57,6 +62,7 @@ public final class SimAgent {
     boolean forgets = world.has(Bug.FENCE_NOT_KEPT);
     this.tasks =
         new NodeTasks(forgets ? Optional.empty() : host.disk().fence(), host.disk().tasks());
+    this.volumes = new SimVolumes(world, host, tasks);
     this.steering = new EpochSteering(tasks);
     this.nextTick = new SimAlarm(world, host, () -> run(tasks.tick(tick())));
     this.session = new SimSession(world, host, this, tasks);
@@ -72,6 +78,7 @@ public final class SimAgent {
     pollEvery();
     session.start();
     table.start();
+    volumes.run(this::hasSession);
   }
 
   /** For a heartbeat; the real agent finds out sooner. */
@@ -89,6 +96,10 @@ public final class SimAgent {
           faults.engineAway());
     }
     return faults;
+  }
+
+  SimVolumes volumes() {
+    return volumes;
   }
 
   public SimTable table() {
@@ -178,6 +189,7 @@ public final class SimAgent {
   void sessionStarted() {
     tasks.sessionStarted();
     table.sessionStarted();
+    volumes.core().sessionStarted(host.millis());
     session.report();
   }
 
@@ -206,6 +218,7 @@ public final class SimAgent {
     world.trace().line(host.name(), "hears that its node was removed");
     session.close();
     host.disk().storeRemoval();
+    volumes.core().left();
     run(tasks.left(tick()));
     return true;
   }
@@ -224,6 +237,7 @@ public final class SimAgent {
     world.trace().line(host.name(), "leaves the swarm");
     host.troubled();
     session.farewell(Farewell.LEAVING, session::close);
+    volumes.core().left();
     run(tasks.left(tick()));
   }
 
@@ -263,6 +277,7 @@ public final class SimAgent {
     if (!(message instanceof ManagerMessage.NodesGone) || !world.has(Bug.FORMER_SELF_FORGOTTEN)) {
       run(tasks.told(message, tick()));
     }
+    volumes.core().told(message, tasks.work(), host.millis());
     steering.heard(tick()).ifPresent(host.rejoin()::heardLeader);
     reach.told(host, tasks.work());
     world
@@ -302,12 +317,7 @@ public final class SimAgent {
       host.disk().store(store.fence());
       world.lifecycle().followsNoRefusedSwarm(host);
     } else if (effect instanceof Effect.Begin begin) {
-      reach.begins(host, begin.task(), begin.action(), tasks.work());
-      host.engine()
-          .begin(
-              begin.task(),
-              begin.action(),
-              outcome -> run(tasks.finished(begin.task().id(), begin.action(), outcome, tick())));
+      begin(begin.task(), begin.action());
     } else if (effect instanceof Effect.RemoveStray stray) {
       host.engine().removeStray(stray.task());
     } else if (effect instanceof Effect.RemoveOrphan orphan) {
@@ -319,5 +329,19 @@ public final class SimAgent {
     } else {
       throw new AssertionError("no such effect: " + effect);
     }
+  }
+
+  private void begin(LocalTask task, TaskAction action) {
+    reach.begins(host, task, action, tasks.work());
+    Consumer<StepOutcome> ended =
+        outcome -> run(tasks.finished(task.id(), action, outcome, tick()));
+    TaskMounts mounts = volumes.core().mounts();
+    mounts
+        .obstacle(task.assigned(), action)
+        .ifPresentOrElse(
+            why -> host.later(1, () -> ended.accept(StepOutcome.temporary(why))),
+            () ->
+                host.engine()
+                    .begin(task.withAssigned(mounts.bound(task.assigned())), action, ended));
   }
 }

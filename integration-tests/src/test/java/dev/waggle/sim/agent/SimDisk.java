@@ -3,6 +3,7 @@ package dev.waggle.sim.agent;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.manager.core.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.spec.Role;
@@ -19,6 +20,7 @@ public final class SimDisk {
   private Optional<Fence> fence = Optional.empty();
   private List<ManagerAddress> managers = List.of();
   private Optional<RoleHint> role = Optional.empty();
+  private List<VolumeOrder.Subject> volumes = List.of();
   private int rolesTold;
   private boolean removed;
 
@@ -84,5 +86,13 @@ public final class SimDisk {
   void storeRemoval() {
     managers = List.of();
     removed = true;
+  }
+
+  List<VolumeOrder.Subject> volumes() {
+    return volumes;
+  }
+
+  void storeVolumes(List<VolumeOrder.Subject> notes) {
+    volumes = notes;
   }
 }

@@ -12,6 +12,8 @@ import dev.waggle.sim.world.Dice;
 import dev.waggle.sim.world.Fault;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,6 +53,7 @@ public final class SimEngine {
   private final Set<TaskId> cancelled = new TreeSet<>();
   private Condition condition = Condition.ANSWERS;
   private Optional<Long> stopTakes = Optional.empty();
+  private final Map<String, Long> pluginBusyUntil = new HashMap<>();
   private long stallsUntil;
 
   private long backMillis;
@@ -69,6 +72,13 @@ public final class SimEngine {
     this.host = host;
     this.containers = new SimContainers(host.id());
     this.images = new SimImages(world, host);
+  }
+
+  /** A plugin works on a volume in the order of its calls; returns in how long this one ends. */
+  long afterEarlierCalls(String volume, long takes) {
+    return pluginBusyUntil.merge(
+            volume, world.now() + takes, (earlier, own) -> Math.max(earlier + 1, own))
+        - world.now();
   }
 
   public SimImages images() {
@@ -267,6 +277,7 @@ public final class SimEngine {
     containers.is(id, running);
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " runs");
     world.invariants().started(host, id);
+    world.storage().started(host, task.assigned().task());
     if (imageOf(task).startsWith(CRASHING)) {
       world
           .queue()
@@ -321,6 +332,7 @@ public final class SimEngine {
 
   /** What runs stops with the machine; what was made is still there when it is back. */
   public void powerOff() {
+    world.storage().poweredOff(host);
     containers.allEnd();
     cancelled.clear();
     condition = Condition.ANSWERS;

@@ -127,7 +127,7 @@ final class SimSession {
             processId,
             Optional.of(host.bootId()),
             Optional.of(host.name() + PORT),
-            Descriptions.of(host.name()),
+            agent.volumes().completed(Descriptions.of(host.name())),
             choice.follows().at(manager.address()),
             Optional.empty(),
             OptionalLong.of(Cluster.FORMAT),
@@ -305,6 +305,7 @@ final class SimSession {
                 Optional.empty(),
                 agent.table().report())
             .with(agent.faults())
+            .answering(agent.volumes().core().outcomes())
             .asking(host.engine().images().question())
             .waiting(SessionStepper.patience(agent.table().nodes()))
             .reporting(sample());

@@ -41,6 +41,10 @@ public enum Bug {
   FORMER_SELF_FORGOTTEN,
   /** An agent takes any answer as leave to remove all images of its question. */
   KEPT_IMAGES_SWEPT,
+  /** An agent reports that a volume is detached, and has not called the plugin. */
+  DETACH_ONLY_REPORTED,
+  /** An agent calls no plugin while a call for another volume is under way. */
+  ONE_VOLUME_AT_A_TIME,
   /** A manager that comes back does not ask whether the swarm was made anew without it. */
   LIVES_NOT_ASKED,
   /** The end of a container is told when its stop is asked for. */

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.sim.agent.SimLoad;
+import dev.waggle.sim.agent.SimStorage;
 import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.check.LifecycleChecks;
 import dev.waggle.sim.manager.SimLog;
@@ -42,6 +43,7 @@ public final class Simulation {
   private final SimNetwork network;
   private final SimSwarm swarm = new SimSwarm(this);
   private final SimLoad load = new SimLoad(this);
+  private final SimStorage storage = new SimStorage(this);
   private final Trouble trouble = new Trouble(this);
   private final LifecycleChecks lifecycle = new LifecycleChecks(this);
   private final Map<Epoch, SimLog> logs = new LinkedHashMap<>();
@@ -177,6 +179,10 @@ public final class Simulation {
 
   public SimSwarm swarm() {
     return swarm;
+  }
+
+  public SimStorage storage() {
+    return storage;
   }
 
   public SimLoad load() {

@@ -45,12 +45,15 @@ record Mounts(Conversion stack, Payloads payloads, List<Body> files) {
       return Optional.of(volume(mount));
     } else if (type.equals("bind") && hasSource) {
       return bind(mount);
+    } else if (type.equals("cluster") && hasSource) {
+      return Optional.of(cluster(mount));
     } else if (type.equals("tmpfs") && !hasSource) {
       return Optional.of(mount.body().put("TmpfsOptions", mount.get("tmpfs").json()));
     } else if (stack.isDocker() && type.equals("npipe")) {
       return Optional.of(mount.body());
     }
-    stack.error(mount, "must have the type volume, bind with a source, or tmpfs without one");
+    stack.error(
+        mount, "must have the type volume, bind or cluster with a source, or tmpfs without one");
     return Optional.empty();
   }
 
@@ -77,6 +80,21 @@ record Mounts(Conversion stack, Payloads payloads, List<Body> files) {
       options.with(volume.body()).put("Labels", labels);
     }
     return mount.body().put("Source", stack.name(key, volume)).put("VolumeOptions", options);
+  }
+
+  /** As with Docker, a deploy creates no cluster volume. A group belongs to no stack. */
+  private Body cluster(Value mount) {
+    String key = mount.text("source");
+    if (key.startsWith("group:")) {
+      return mount.body();
+    }
+    Value volume = stack.definition("volumes", key, mount);
+    if (volume.isPresent() && !Conversion.isExternal(volume)) {
+      stack.warning(
+          volume,
+          "a deploy creates no cluster volume, even with x-cluster-spec: run docker volume create, and declare it external");
+    }
+    return mount.body().put("Source", stack.name(key, volume));
   }
 
   private Optional<Body> bind(Value mount) {

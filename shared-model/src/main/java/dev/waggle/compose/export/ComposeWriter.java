@@ -192,7 +192,10 @@ final class ComposeWriter {
 
   private String source(Object mount) {
     String source = text(mount, "Source");
-    if (source.isEmpty() || !text(mount, "Type").equals("volume")) {
+    boolean named =
+        text(mount, "Type").equals("volume")
+            || text(mount, "Type").equals("cluster") && !source.startsWith("group:");
+    if (source.isEmpty() || !named) {
       return source;
     }
     Optional<Object> own =

@@ -23,6 +23,7 @@ public enum Feature {
   // 0.3
   NETWORK_POOLS(5, "a network with IPv6, several subnets or --aux-address"),
   SECRET_DRIVERS(5, "a secret driver"),
+  CLUSTER_VOLUMES(5, "a cluster volume"),
   POLICIES(5, "this label or setting"),
   EXTERNAL_CA(5, "an external CA"),
   STACK_REVISIONS(5, "deploying a stack with revisions");

@@ -3,6 +3,7 @@ package dev.waggle.model.object;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.service.JobIteration;
@@ -64,6 +65,13 @@ public record Task(
 
   public Optional<TaskMove> openMove() {
     return bookkeeping.move().filter(TaskMove::open);
+  }
+
+  /** One for each of its mounts of cluster volumes, in their order; none before it has a node. */
+  public List<VolumeId> volumeIds() {
+    return volumes.isEmpty()
+        ? List.of()
+        : volumes.get().stream().flatMap(one -> one.id().stream()).map(VolumeId::new).toList();
   }
 
   public List<NetworkAttachment> attachmentsOrEmpty() {

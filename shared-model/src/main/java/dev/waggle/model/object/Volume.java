@@ -1,19 +1,24 @@
 package dev.waggle.model.object;
 
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.volume.Publication;
 import dev.waggle.model.object.volume.VolumeDetails;
 import dev.waggle.model.object.volume.VolumePublishStatus;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.volume.VolumeSpec;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
-/** A cluster volume. */
+/** A cluster volume. Its publish status is filled in for answers only. */
 @RecordBuilder
 public record Volume(
     VolumeId id,
@@ -38,16 +43,64 @@ public record Volume(
     return bookkeeping.name();
   }
 
+  /** The name of its plugin as engines list it, with a tag. */
+  public String plugin() {
+    String name = bookkeeping.driver().flatMap(Driver::name).orElse("");
+    return name.lastIndexOf(':') > name.lastIndexOf('/') ? name : name + ":latest";
+  }
+
+  public List<Publication> publications() {
+    return bookkeeping.publications();
+  }
+
+  public Optional<Publication> on(NodeId node) {
+    return publications().stream().filter(one -> one.node().equals(node)).findFirst();
+  }
+
+  public Volume withPublication(Publication next) {
+    return withPublications(
+        Stream.concat(without(next.node()).publications().stream(), Stream.of(next))
+            .sorted(Comparator.comparing(Publication::node))
+            .toList());
+  }
+
+  public Volume without(NodeId node) {
+    return withPublications(
+        publications().stream().filter(one -> !one.node().equals(node)).toList());
+  }
+
+  public Volume withPublications(List<Publication> all) {
+    return withBookkeeping(bookkeeping.withPublications(all));
+  }
+
   /**
    * What the API shows beside the cluster volume or not at all.
    *
    * @param name unique in the cluster
    * @param pendingDelete whether it goes once nobody uses it
+   * @param secrets their names by the plugin's keys, so that a replaced secret takes effect
+   * @param epoch of the swarm in which the publications are known to be all
+   * @param controller the manager whose agent makes the controller calls, while there are any
+   * @param handoverAtMillis if that manager is away: when its last call must have ended
+   * @param failure of the last call to create or delete it
    */
+  @RecordBuilder
   public record Bookkeeping(
-      String name, Map<String, String> labels, Optional<Driver> driver, boolean pendingDelete) {
+      String name,
+      Map<String, String> labels,
+      Optional<Driver> driver,
+      boolean pendingDelete,
+      Map<String, String> secrets,
+      long epoch,
+      List<Publication> publications,
+      Optional<NodeId> controller,
+      OptionalLong handoverAtMillis,
+      Optional<String> failure)
+      implements VolumeBookkeepingBuilder.With {
     public Bookkeeping {
       labels = Copies.of(labels);
+      secrets = Copies.of(secrets);
+      publications = Copies.of(publications);
     }
   }
 }

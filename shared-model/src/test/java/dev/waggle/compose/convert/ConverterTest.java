@@ -185,4 +185,16 @@ class ConverterTest {
         .contains("services.web.volumes[0]");
     assertThat(loaded.missing()).containsExactly(new Input(Input.Kind.FILE, "app.conf"));
   }
+
+  @Test
+  void cluster_mounts_are_named_as_by_docker_and_create_nothing() {
+    String yaml =
+        with(
+            "volumes: [{type: cluster, source: v, target: /v}, {type: cluster, source: 'group:g', target: /g}] + /volumes: {v: {x-cluster-spec: {group: g}}}");
+    Loaded loaded = load(COMPOSE, source(yaml));
+    assertThat(json(loaded))
+        .contains(
+            "{Type:cluster,Source:demo_v,Target:/v}", "{Type:cluster,Source:group:g,Target:/g}");
+    assertThat(loaded.notes()).noneMatch(Note::isError).extracting(Note::key).contains("volumes.v");
+  }
 }

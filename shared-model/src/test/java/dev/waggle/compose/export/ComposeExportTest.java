@@ -221,4 +221,14 @@ class ComposeExportTest {
                 .sorted(Comparator.comparing(ServiceSpec::nameOrEmpty))
                 .toList());
   }
+
+  @Test
+  void a_cluster_volume_is_declared_and_a_group_is_not() {
+    StackSpecs specs =
+        load(
+            Dialect.COMPOSE,
+            "{services: {db: {image: db, volumes: [{type: cluster, source: v, target: /v}, {type: cluster, source: 'group:g', target: /g}]}}, volumes: {v: {}}}");
+    assertThat(load(Dialect.COMPOSE, ComposeExport.of("shop", Dialect.COMPOSE, specs)).services())
+        .isEqualTo(specs.services());
+  }
 }

@@ -28,6 +28,7 @@ record ImportPlan(Inventory docker, boolean stopped, boolean newSubnets) {
     steps.addAll(NodeSteps.of(docker, here));
     steps.addAll(new NetworkSteps(docker, here, newSubnets).all());
     steps.addAll(PayloadSteps.of(docker, here));
+    steps.addAll(ClusterVolumeSteps.of(docker, here, steps));
     steps.addAll(new ServiceSteps(this, here, steps).all());
     return List.copyOf(steps);
   }

@@ -1,6 +1,7 @@
 package dev.waggle.up.migrate;
 
 import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.api.VolumeInspect;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Node;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param networks those of the swarm's scope, without the predefined ones
  * @param predefined the names {@code bridge} and {@code host} by their ids in this swarm
  * @param tasks of services with volumes or secrets: the last task that ran in each slot
+ * @param volumes the cluster volumes
  */
 record Inventory(
     Swarm swarm,
@@ -29,7 +31,8 @@ record Inventory(
     List<Config> configs,
     List<Secret> secrets,
     List<Service> services,
-    List<Placed> tasks) {
+    List<Placed> tasks,
+    List<VolumeInspect> volumes) {
 
   /** The swarm object, without the join tokens. */
   record Swarm(

@@ -94,6 +94,7 @@ final class ServiceSteps {
       return Step.of(Kind.SERVICE, old.name(), Action.REFUSED, refusal.get());
     }
     List<Subject> needs = new ArrayList<>(References.needs(spec));
+    needs.addAll(ClusterVolumeSteps.needs(spec, docker));
     if (spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent()) {
       docker.ingress().ifPresent(ingress -> needs.add(new Subject(Kind.NETWORK, ingress.name())));
     }
@@ -160,12 +161,19 @@ final class ServiceSteps {
         conditions.put(Stopped.BY_NAME, "a slot may start on another host than its volume's");
       }
     }
+
     boolean mayEnd =
         spec.taskTemplateOrEmpty().restartOrDefault().conditionOrDefault() != RestartCondition.ANY;
     if (spec.isJob()) {
       conditions.put(Stopped.BY_NAME, "it is a job, and would run again");
     } else if (mayEnd && old.serviceStatus().filter(it -> it.runningTasks() == 0).isPresent()) {
       conditions.put(Stopped.BY_NAME, "Docker runs no task of it, so it may have finished");
+    }
+    if (!ClusterVolumeSteps.needs(spec, docker).isEmpty()) {
+      conditions.merge(
+          Stopped.BY_NAME,
+          "Docker must have released its cluster volumes",
+          (one, other) -> one + "; " + other);
     }
     return conditions;
   }
@@ -174,7 +182,7 @@ final class ServiceSteps {
   private static Optional<String> unsupportedMount(ServiceSpec spec) {
     return References.container(spec).mountsOrEmpty().stream()
         .flatMap(mount -> mount.kind().stream())
-        .filter(kind -> kind == MountType.CLUSTER || kind == MountType.IMAGE)
+        .filter(kind -> kind == MountType.IMAGE)
         .map(kind -> "mounts of the type " + kind.apiName() + " are not supported")
         .findFirst();
   }

@@ -27,6 +27,7 @@ record Step(
     NETWORK,
     CONFIG,
     SECRET,
+    VOLUME,
     SERVICE
   }
 

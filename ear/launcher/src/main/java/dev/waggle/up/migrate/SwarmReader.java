@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.api.VolumeInspect;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Node;
@@ -35,6 +36,8 @@ final class SwarmReader {
 
   private record Membership(
       String localNodeState, boolean controlAvailable, String error, Inventory.Swarm cluster) {}
+
+  private record Listed(List<VolumeInspect> volumes) {}
 
   private record Identified(String id) {}
 
@@ -89,7 +92,15 @@ final class SwarmReader {
         sorted("/configs", Config.class, config -> config.spec().nameOrEmpty()),
         sorted("/secrets", Secret.class, secret -> secret.spec().nameOrEmpty()),
         services,
-        List.of());
+        List.of(),
+        volumes());
+  }
+
+  private List<VolumeInspect> volumes() throws Failure {
+    return one("/volumes", Listed.class).volumes().stream()
+        .filter(volume -> volume.clusterVolume().isPresent())
+        .sorted(comparing(VolumeInspect::name))
+        .toList();
   }
 
   /**
@@ -118,7 +129,8 @@ final class SwarmReader {
         read.configs(),
         read.secrets(),
         read.services(),
-        placed);
+        placed,
+        read.volumes());
   }
 
   private static boolean needsTasks(Service service, Inventory read) {

@@ -256,7 +256,6 @@ class ImportPlanTest {
           "DataPathPort":4789|"DataPathPort":7789|settings|--data-path-port 7789
           "TaskDefaults":{}|"TaskDefaults":{"LogDriver":{"Name":"gelf"}}|settings|default log driver
           "Isolation"|"Devices":["a"],"Isolation"|agent|no effect: Devices
-          "Type":"volume"|"Type":"cluster"|shop_db|type cluster are not supported
           "Hostname":"host1"|"Hostname":"host2"|pinned|several nodes have the host name host2
           node.id==|node.id==x|pinned|names no node
           "ServiceStatus"|"UpdateStatus":{"State":"paused"},"ServiceStatus"|agent|has not completed
@@ -269,6 +268,27 @@ class ImportPlanTest {
     docker = edited(from, to);
 
     assertThat(said(step(plan(), name))).contains(words);
+  }
+
+  @Test
+  void a_cluster_volume_comes_before_its_service_which_stays_stopped() throws Exception {
+    String volumes =
+        """
+    "/volumes":{"Volumes":[{"Name":"own","Status":{"size":1}},{"Name":"disk","Driver":"csi",
+      "ClusterVolume":{"ID":"%s","Spec":{"Group":"g","Secrets":[{"Secret":"%s"}]}}}]},"/secrets":""";
+    for (String secret : List.of(docker.secret("token").orElseThrow().key(), "gone")) {
+      docker =
+          Recorded.docker(
+              28,
+              text ->
+                  text.replace("\"/secrets\":", volumes.formatted("v".repeat(25), secret))
+                      .replaceAll(
+                          "\"Type\":\"volume\",\"Source\":\"\\w+\"",
+                          "\"Type\":\"cluster\",\"Source\":\"group:g\""));
+      assertThat(docker.volumes()).hasSize(1);
+      assertThat(said(step(plan(), "shop_db")))
+          .contains(secret.equals("gone") ? "for volume disk" : "Docker must have released");
+    }
   }
 
   @Test

@@ -52,6 +52,9 @@ final class Recorded {
 
   private static String answer(Map<?, ?> answers, String request) {
     Object body = request.startsWith("GET ") ? answers.get(request.split(" ", -1)[1]) : null;
+    if (body == null && request.startsWith("GET /volumes ")) {
+      return FakeNode.json(200, "{}"); // the recorded swarms have no cluster volumes
+    }
     return body == null
         ? FakeNode.json(404, "{\"message\":\"not recorded\"}")
         : "HTTP/1.1 200 OK\r\n\r\n" + EngineJson.api().toJson(body);
@@ -67,6 +70,7 @@ final class Recorded {
         List.of(),
         docker.secrets(),
         List.of(services),
+        List.of(),
         List.of());
   }
 

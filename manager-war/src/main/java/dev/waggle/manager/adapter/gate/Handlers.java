@@ -105,6 +105,13 @@ final class Handlers {
             engine("POST /networks/*/disconnect", new NetworkDisconnect()),
             engine("GET /containers/json", new ContainerList(networks)),
 
+            // The same for volumes
+            engine("GET /volumes", ClusterVolumes::list),
+            engine("GET /volumes/*", ClusterVolumes::inspect),
+            engine("POST /volumes/create", ClusterVolumes::create),
+            engine("PUT /volumes/*", ClusterVolumes::update),
+            engine("DELETE /volumes/*", ClusterVolumes::remove),
+
             // Containers that are tasks
             engine("GET /containers/json", new TaskFilter()),
 
@@ -144,8 +151,6 @@ final class Handlers {
             // Translations for an engine of another version than the client's
             engine(CREATE_CONTAINER, creation),
             engine("POST /networks/create", new OlderNetworkCreation()),
-            engine("POST /volumes/create", ClusterVolumes::create),
-            engine("PUT /volumes/*", ClusterVolumes::update),
             engine("POST /volumes/prune", VolumePrune::handle),
             engine("POST /build/prune", new BuildPrune()),
             engine("GET /system/df", DiskUsage::handle),

@@ -73,6 +73,7 @@ public class EngineApiApplication extends Application {
         ViewResource.class,
         ShownResource.class,
         NetworksResource.class,
+        VolumesResource.class,
         IngressResource.class,
         NodesResource.class,
         ServicesResource.class,

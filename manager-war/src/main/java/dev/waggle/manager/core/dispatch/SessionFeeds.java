@@ -75,6 +75,7 @@ public final class SessionFeeds {
     private long appliedTable;
     private int idleEvery = 1;
     private long imageQuestion;
+    private final VolumeFeed volumes = new VolumeFeed();
 
     /** By the sequence before a large table, until when that holds up the later assignments. */
     private final SortedMap<Long, Long> heldUp = new TreeMap<>();
@@ -114,6 +115,7 @@ public final class SessionFeeds {
     if (events.stream().anyMatch(AssignmentPlanner::concernsAll)) {
       concerned.addAll(open.keySet());
     }
+    VolumeFeed.concerned(entry).forEach(concerned::add);
     nodesMayDiffer |= events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.NODE);
   }
 
@@ -257,6 +259,11 @@ public final class SessionFeeds {
       stream.role = role;
       deliver(node, stream, new ManagerMessage.RoleAssigned(role.get(), stream.trust));
     }
+    state
+        .nodes()
+        .get(node)
+        .flatMap(found -> stream.volumes.next(state, found, term))
+        .ifPresent(orders -> deliver(node, stream, orders));
   }
 
   /** Tells the first nodes that have reported other credentials to fetch those with this mark. */

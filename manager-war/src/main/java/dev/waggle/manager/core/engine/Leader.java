@@ -6,6 +6,8 @@ import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.dispatch.ImageQuestion;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.volume.VolumeOutcome;
+import dev.waggle.manager.core.csi.VolumeOutcomes;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.ForwardedRequest;
@@ -28,8 +30,10 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.usage.Figures;
 import dev.waggle.model.id.NodeId;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -48,6 +52,7 @@ public final class Leader {
   private final ControlPlane plane;
   private final SessionFeeds feeds;
   private final HeardByLog heardByLog = new HeardByLog();
+  private final Set<NodeId> storingOutcomes = new HashSet<>();
   private long nextListenMillis;
 
   /**
@@ -253,6 +258,9 @@ public final class Leader {
     beat.images()
         .filter(any -> dispatcher.isCurrent(node, session))
         .ifPresent(question -> answer(node, question, nowMillis));
+    beat.volumes()
+        .filter(any -> dispatcher.isCurrent(node, session))
+        .ifPresent(outcomes -> store(node, outcomes, nowMillis));
     return dispatcher.heartbeat(node, session, beat, feeds.sequence(node, nowMillis), nowMillis);
   }
 
@@ -265,6 +273,18 @@ public final class Leader {
     for (UnreadBeats.Unread one : unread) {
       heartbeat(
           one.node(), one.session(), one.beat(), nowMillis - (processMillis - one.arrivedMillis()));
+    }
+  }
+
+  /** Each heartbeat repeats them until they are written. */
+  private void store(NodeId node, List<VolumeOutcome> outcomes, long nowMillis) {
+    if (VolumeOutcomes.hasNews(state(), node, outcomes) && storingOutcomes.add(node)) {
+      submitFor(
+          node,
+          WriteBudget.Cost.CHANGE,
+          VolumeOutcomes.store(node, outcomes),
+          verdict -> storingOutcomes.remove(node),
+          nowMillis);
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.engine;
 
 import dev.waggle.manager.core.allocate.Allocator;
+import dev.waggle.manager.core.csi.VolumeOutcomes;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.forecast.ForecastTrace;
@@ -19,12 +20,14 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.Volume;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * One future, played on a copy of the state in virtual time: the leader's rounds with deciders of
@@ -72,7 +75,11 @@ final class Playback {
   }
 
   private List<Decider> newDeciders() {
-    return Deciders.ofTasks(new CronClock(false), new Allocator(), this::answers, any -> true);
+    return Stream.concat(
+            Stream.of(VolumeOutcomes.ideal(this::answers)),
+            Deciders.ofTasks(new CronClock(false), new Allocator(), this::answers, any -> true)
+                .stream())
+        .toList();
   }
 
   DecisionContext context() {
@@ -189,7 +196,8 @@ final class Playback {
           || task.state().isBefore(TaskState.ASSIGNED)
           || task.openMove().isPresent();
     }
-    return changed instanceof Service service && service.bookkeeping().policy().isPresent();
+    return changed instanceof Volume
+        || changed instanceof Service service && service.bookkeeping().policy().isPresent();
   }
 
   private long nextMillis() {

@@ -6,6 +6,7 @@ import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.ConsoleSession;
@@ -134,7 +135,10 @@ public final class HistoryRows {
               .withMessage(
                   Overlay.of(network).map(overlay -> "subnet " + overlay.subnet()).orElse("")));
     } else if (object instanceof Volume volume) {
-      return Optional.of(HistoryFacts.named(volume.name()));
+      return Optional.of(volume(volume))
+          .filter(
+              now ->
+                  !before(event, Volume.class).map(HistoryRows::volume).equals(Optional.of(now)));
     } else if (object instanceof StackRevision revision) {
       RevisionSummary made = revision.summary();
       return Optional.of(
@@ -158,6 +162,16 @@ public final class HistoryRows {
                           .truncatedTo(ChronoUnit.SECONDS)));
     }
     return Optional.empty(); // a retained spec: the service's row has told it
+  }
+
+  private static HistoryFacts volume(Volume volume) {
+    int nodes = volume.publications().size();
+    return HistoryFacts.named(volume.name())
+        .withState(
+            volume.bookkeeping().pendingDelete()
+                ? "removing"
+                : volume.spec().availability().orElse(""))
+        .withMessage("on " + nodes + " " + Words.plural(nodes, "node"));
   }
 
   /** What an update changed; empty of something that was created or removed. */

@@ -11,12 +11,14 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.Volume;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +56,13 @@ public final class References {
         .find(
             reference,
             state.networks().stream().filter(network -> network.name().equals(reference)).toList());
+  }
+
+  public static Verdict<Volume> volume(ClusterState state, String reference) {
+    return new Search<>("volume", state.volumes(), VolumeId::new)
+        .find(
+            reference,
+            state.volumes().stream().filter(volume -> volume.name().equals(reference)).toList());
   }
 
   /** A task's name is {@code service.slot.id}. */

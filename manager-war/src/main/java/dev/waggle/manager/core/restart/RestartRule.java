@@ -32,6 +32,9 @@ public final class RestartRule {
    */
   public static final String EVICTED = "task rejected by constraint enforcer";
 
+  /** The same for a task whose cluster volume is drained or removed. */
+  public static final String EVICTED_FROM_VOLUME = "task rejected by volume enforcer";
+
   /** Message of a task whose node was Down when it was removed: nobody waits for its end. */
   public static final String LOST = "Task belonged to a node that has been deleted, and was down";
 
@@ -162,10 +165,13 @@ public final class RestartRule {
             >= task.bookkeeping().statusAppliedAtMillis();
   }
 
-  /** Whether the constraint enforcer has ended the task; its container goes on until it stops. */
+  /** Whether an enforcer has ended the task; its container goes on until it stops. */
   public static boolean wasEvicted(Task task) {
     return task.state() == TaskState.REJECTED
-        && task.status().message().filter(EVICTED::equals).isPresent();
+        && task.status()
+            .message()
+            .filter(said -> said.equals(EVICTED) || said.equals(EVICTED_FROM_VOLUME))
+            .isPresent();
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.csi.VolumeNeed;
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
@@ -11,7 +12,6 @@ import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.service.Placement;
-import dev.waggle.model.spec.volume.MountType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +29,7 @@ record Demand(
     Set<PluginNeed> plugins,
     List<Constraint> constraints,
     Set<TakenPort> hostPorts,
-    List<String> clusterVolumes,
+    List<VolumeNeed> clusterVolumes,
     List<Overlay> overlays,
     Placement placement,
     Optional<RunOptions> run,
@@ -44,7 +44,7 @@ record Demand(
         PluginNeed.of(state, spec),
         ConstraintParser.parseAll(placement.constraintsOrEmpty()).orElse(List.of()),
         TakenPort.of(spec.endpoint().orElse(EndpointSpec.EMPTY)),
-        clusterVolumes(spec),
+        VolumeNeed.of(state, spec),
         NetworkTargets.attachments(state, spec.taskTemplate().networksOrEmpty(), spec.endpoint())
             .stream()
             .flatMap(on -> Overlay.of(on.network()).stream())
@@ -52,13 +52,6 @@ record Demand(
         placement,
         spec.policiesOrNone().run(),
         SecretDriverFilter.isNeeded(state, spec));
-  }
-
-  private static List<String> clusterVolumes(RetainedSpec spec) {
-    return spec.taskTemplate().containerOrEmpty().mountsOrEmpty().stream()
-        .filter(mount -> mount.kind().filter(MountType.CLUSTER::equals).isPresent())
-        .map(mount -> mount.source().orElse(""))
-        .toList();
   }
 
   boolean reserves() {

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.csi.VolumeChoice;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holdings;
 import dev.waggle.model.id.ServiceId;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * A node as the scheduler sees it within one round, kept up to date with each task that is put on
@@ -26,6 +28,7 @@ import java.util.Set;
  */
 final class NodeView {
   private final ClusterState state;
+  private final Supplier<ClusterState> newest;
   private final Node node;
   private final boolean hasSession;
   private final Map<ServiceId, Integer> placed = new HashMap<>();
@@ -33,6 +36,14 @@ final class NodeView {
   private Optional<Load> load = Optional.empty();
 
   NodeView(ClusterState state, Node node, boolean hasSession) {
+    this(state, () -> state, node, hasSession);
+  }
+
+  /**
+   * @param newest has the claims on cluster volumes that the round has made on any node
+   */
+  NodeView(ClusterState state, Supplier<ClusterState> newest, Node node, boolean hasSession) {
+    this.newest = newest;
     this.state = state;
     this.node = node;
     this.hasSession = hasSession;
@@ -46,6 +57,10 @@ final class NodeView {
   /** What it has said of networks; empty of an older version. */
   Optional<NodeNetwork.Reported> reported() {
     return node.bookkeeping().network().map(NodeNetwork::reported);
+  }
+
+  VolumeChoice volumes(Demand demand) {
+    return new VolumeChoice(newest.get(), node, demand.clusterVolumes());
   }
 
   Holdings holdings() {

@@ -4,7 +4,8 @@ import java.util.Optional;
 
 /**
  * One reason why a task may not run on a node. The answer may depend on the node, its tasks, its
- * session and the demand only: {@link RefusalMemory} keeps a refusal until one of these changes.
+ * session, the cluster volumes and the demand only: {@link RefusalMemory} keeps a refusal until one
+ * of these changes.
  */
 interface PlacementFilter {
   /** Whether the node passes; a demand that the filter does not concern passes everywhere. */

@@ -5,8 +5,10 @@ import dev.waggle.manager.core.state.NodeContent;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Volume;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,6 +37,8 @@ final class RefusalMemory {
   private final Map<String, Group> groups = new HashMap<>();
   private final int most;
   private Table<NetworkId, Network> networks = Table.empty();
+  private Table<VolumeId, Volume> volumes = Table.empty();
+  private Table<NodeId, Node> nodes = Table.empty();
   private boolean complete;
   private int roundsSinceAll;
 
@@ -176,6 +180,12 @@ final class RefusalMemory {
   List<NodeId> begin(ClusterState state, Predicate<NodeId> hasSession) {
     complete &= networks.equals(state.networks()); // a network's driver is a plugin of the node
     networks = state.networks();
+    // Who may have a cluster volume, and why not, also depends on other nodes.
+    if (volumes != state.volumes() || nodes != state.nodes()) {
+      complete &= !groups.values().removeIf(group -> !group.demand.clusterVolumes().isEmpty());
+    }
+    volumes = state.volumes();
+    nodes = state.nodes();
     Map<NodeId, Seen> now = new HashMap<>();
     List<NodeId> changed = new ArrayList<>();
     for (Node node : state.nodes()) {

@@ -142,7 +142,8 @@ final class SchedulingRound {
   }
 
   private NodeView view(Node node) {
-    return views.computeIfAbsent(node.id(), id -> new NodeView(before, node, hasSession.test(id)));
+    return views.computeIfAbsent(
+        node.id(), id -> new NodeView(before, draft::state, node, hasSession.test(id)));
   }
 
   /** All nodes, in the order of their ids: each group is ranked over the very same list. */
@@ -277,6 +278,9 @@ final class SchedulingRound {
             waiting.task().withNodeId(view.node().id()),
             TaskStatus.of(context.wallClock(), TaskState.ASSIGNED, message),
             context);
+    if (!demand.clusterVolumes().isEmpty()) {
+      bound = view.volumes(demand).claim(draft, bound, context);
+    }
     outcomes.add(waiting, given.isEmpty() ? bound : bound.withGenericResources(given));
   }
 

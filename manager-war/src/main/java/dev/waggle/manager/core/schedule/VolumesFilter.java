@@ -1,13 +1,17 @@
 package dev.waggle.manager.core.schedule;
 
-/**
- * The volumes of the cluster that the task mounts can be had on the node. There is no driver that
- * could make one, so that none ever can.
- */
+import java.util.Optional;
+
+/** The task can have all its cluster volumes on the node. */
 final class VolumesFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView view, Demand demand) {
-    return demand.clusterVolumes().isEmpty();
+    return demand.clusterVolumes().isEmpty() || hint(view, demand).isEmpty();
+  }
+
+  @Override
+  public Optional<String> hint(NodeView view, Demand demand) {
+    return view.volumes(demand).obstacle();
   }
 
   @Override
@@ -17,7 +21,7 @@ final class VolumesFilter implements PlacementFilter {
 
   @Override
   public String detail(NodeView view, Demand demand) {
-    return "no cluster volume " + String.join(", ", demand.clusterVolumes());
+    return hint(view, demand).orElse("");
   }
 
   @Override

@@ -235,7 +235,7 @@ class PipelineTest {
   }
 
   @Test
-  void volumes_of_the_cluster_are_nowhere() {
+  void a_missing_cluster_volume_is_nowhere() {
     ServiceFixture service =
         service("web")
             .task(

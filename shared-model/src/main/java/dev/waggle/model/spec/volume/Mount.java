@@ -25,4 +25,8 @@ public record Mount(
         .map(MountType::fromApi)
         .orElse(Optional.of(MountType.BIND));
   }
+
+  public boolean isCluster() {
+    return kind().equals(Optional.of(MountType.CLUSTER));
+  }
 }

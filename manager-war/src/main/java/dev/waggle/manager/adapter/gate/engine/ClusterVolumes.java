@@ -1,14 +1,28 @@
 package dev.waggle.manager.adapter.gate.engine;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.model.api.GoBoolean;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.QueryStringEncoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The refusal of cluster volumes. An older engine would create a local volume, a newer one would
- * ask a swarm of its own.
+ * {@code docker volume}: a manager has the swarm's volumes beside its host's. As in Docker, a name
+ * means the host's volume first.
  */
 public final class ClusterVolumes {
   private static final String SINCE = "1.42";
@@ -16,21 +30,112 @@ public final class ClusterVolumes {
   private ClusterVolumes() {}
 
   public static CompletableFuture<NextHop> create(ApiRequest request) {
-    return JsonTree.parse(request.body()).get("ClusterVolumeSpec") == null
+    return request.isBelow(SINCE) || JsonTree.parse(request.body()).get("ClusterVolumeSpec") == null
         ? NextHop.unchanged()
-        : refuse(request);
+        : completedFuture(new NextHop.ToLeader(Paths.VOLUMES));
   }
 
-  /** Only cluster volumes can be updated. */
   public static CompletableFuture<NextHop> update(ApiRequest request) {
-    return refuse(request);
-  }
-
-  private static CompletableFuture<NextHop> refuse(ApiRequest request) {
     if (request.isBelow(SINCE)) {
       return NextHop.unchanged();
     }
-    throw new Refusal(
-        501, "cluster volumes are not supported: use a volume driver that every node has");
+    if (!request.upstreams().isManager()) {
+      throw new Refusal(
+          503, "volume update only valid for cluster volumes, but swarm is unavailable");
+    }
+    return completedFuture(new NextHop.ToLeader(path(request) + query(request)));
+  }
+
+  public static CompletableFuture<NextHop> list(ApiRequest request) {
+    if (!seesThem(request)) {
+      return NextHop.unchanged();
+    }
+    return request
+        .upstreams()
+        .read(Paths.VOLUMES + query(request))
+        .thenCompose(
+            swarm -> {
+              List<?> ofSwarm = swarm.status() == 200 ? JsonTree.parseList(swarm) : List.of();
+              return ofSwarm.isEmpty()
+                  ? NextHop.unchanged()
+                  : request
+                      .upstreams()
+                      .engine(HttpMethod.GET, request.target())
+                      .thenApply(host -> merged(host, ofSwarm));
+            });
+  }
+
+  private static NextHop merged(DockerAnswer host, List<?> ofSwarm) {
+    Map<String, @Nullable Object> all = JsonTree.parse(host.required());
+    all.put(
+        "Volumes",
+        Stream.concat(JsonTree.list(all.get("Volumes")).stream(), ofSwarm.stream()).toList());
+    return NextHop.json(all);
+  }
+
+  public static CompletableFuture<NextHop> inspect(ApiRequest request) {
+    return unlessOnHost(request, NextHop.Answered::new);
+  }
+
+  public static CompletableFuture<NextHop> remove(ApiRequest request) {
+    return unlessOnHost(
+        request,
+        found -> {
+          if (found.status() == 200) {
+            return new NextHop.ToLeader(path(request) + query(request));
+          }
+          return GoBoolean.loose(request.value("force"))
+              ? new NextHop.Unchanged()
+              : new NextHop.Answered(found);
+        });
+  }
+
+  /** The host's volumes work without a leader, and with one of an older version. */
+  private static CompletableFuture<NextHop> unlessOnHost(
+      ApiRequest request, Function<DockerAnswer, NextHop> then) {
+    if (!seesThem(request) || request.name().isEmpty()) {
+      return NextHop.unchanged();
+    }
+    return request
+        .upstreams()
+        .engine(HttpMethod.GET, "/volumes/" + name(request))
+        .thenCompose(
+            host ->
+                host.status() != 404
+                    ? NextHop.unchanged()
+                    : request
+                        .upstreams()
+                        .read(path(request))
+                        .thenApply(
+                            swarm ->
+                                swarm.status() == 200
+                                        || JsonTree.text(JsonTree.parse(swarm), "message")
+                                            .startsWith("volume ")
+                                    ? then.apply(swarm)
+                                    : new NextHop.Unchanged()));
+  }
+
+  private static boolean seesThem(ApiRequest request) {
+    return !request.isBelow(SINCE) && request.upstreams().isManager();
+  }
+
+  private static String path(ApiRequest request) {
+    return Paths.VOLUMES + "/" + name(request);
+  }
+
+  private static String name(ApiRequest request) {
+    if (List.of(request.name().split("/")).contains("..")) {
+      throw new Refusal(404, "volume " + request.name() + " not found");
+    }
+    return URLEncoder.encode(request.name(), StandardCharsets.UTF_8)
+        .replace("+", "%20")
+        .replace("%2F", "/");
+  }
+
+  private static String query(ApiRequest request) {
+    QueryStringEncoder query = new QueryStringEncoder("");
+    Stream.of("filters", "force", "version")
+        .forEach(key -> query.addParam(key, request.value(key)));
+    return query.toString();
   }
 }

@@ -11,6 +11,9 @@ import static dev.waggle.manager.adapter.rest.openapi.Shapes.listOrNull;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
 import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.model.api.VolumeCreateRequest;
+import dev.waggle.model.api.VolumeInspect;
 import dev.waggle.model.object.Cluster;
 import java.util.Map;
 
@@ -20,7 +23,6 @@ final class HostOperations {
   private static final String TAR = "application/x-tar";
   private static final String FILE = "A file or a directory in the container.";
   private static final String UPGRADED = "The connection is upgraded and carries input and output.";
-  private static final String NO_CLUSTER_VOLUMES = "Waggle has no cluster volumes.";
 
   private HostOperations() {}
 
@@ -123,16 +125,26 @@ final class HostOperations {
     api.section(
         "Storage",
         "This host's volumes and disk usage. They behave as in the client's API version.");
-    api.post("/volumes/create", "createVolume", "Creates a volume on this host.")
+    api.post(
+            "/volumes/create",
+            "createVolume",
+            "Creates a volume on this host, or with a `ClusterVolumeSpec` in the swarm.")
         .takes(JSON, OBJECT)
-        .mayAnswer(501, NO_CLUSTER_VOLUMES)
         .answers(201, OBJECT);
-    api.on(
-            "PUT",
-            "/volumes/{name}",
-            "updateVolume",
-            "Updates a cluster volume, which Waggle does not support.")
-        .mayAnswer(501, NO_CLUSTER_VOLUMES);
+    api.get(
+            "/volumes",
+            "listVolumes",
+            "Lists this host's volumes, and on a manager the cluster volumes.")
+        .filters("dangling, driver, label, name")
+        .answers(200, OBJECT);
+    oneVolume(api, "/volumes", "Volume", "volume");
+    api.get(Paths.VOLUMES, "listClusterVolumes", "Lists only the cluster volumes.")
+        .filters("dangling, driver, label, name")
+        .lists(VolumeInspect.class);
+    api.post(Paths.VOLUMES, "createClusterVolume", "Creates a cluster volume.")
+        .takes(VolumeCreateRequest.class)
+        .answers(201, OBJECT);
+    oneVolume(api, Paths.VOLUMES, "ClusterVolume", "cluster volume");
     api.post(
             "/volumes/prune",
             "pruneVolumes",
@@ -224,5 +236,17 @@ final class HostOperations {
 
   private static void sized(Operation operation) {
     operation.number("h", "Rows.").number("w", "Columns.").answersNothing(200);
+  }
+
+  private static void oneVolume(OpenApi api, String all, String id, String kind) {
+    String path = all + "/{name}";
+    api.get(path, "inspect" + id, "Shows a " + kind + ".").answers(VolumeInspect.class);
+    api.on("PUT", path, "update" + id, "Sets a cluster volume's `Spec.Availability`.")
+        .versioned()
+        .takes(JSON, OBJECT)
+        .answersNothing(200);
+    api.on("DELETE", path, "remove" + id, "Removes a " + kind + " with its data.")
+        .flag("force", "Only forgets a cluster volume, even one in use.")
+        .answersNothing(204);
   }
 }

@@ -132,9 +132,9 @@ public final class ServiceWarnings {
           CONTAINER + "Mounts.ImageOptions",
           "a task cannot mount an image");
       ignored.when(
-          mount.clusterOptions().isPresent(),
+          mount.clusterOptions().isPresent() && !mount.isCluster(),
           CONTAINER + "Mounts.ClusterOptions",
-          "cluster volumes are not supported");
+          "the mount has another type");
     }
     Optional<String> credentials =
         container.privileges().flatMap(Privileges::credentialSpec).flatMap(CredentialSpec::config);

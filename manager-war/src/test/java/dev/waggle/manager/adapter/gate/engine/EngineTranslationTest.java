@@ -129,8 +129,7 @@ class EngineTranslationTest {
                 "POST /v1.45/containers/create",
                 "{'HostConfig':{'Mounts':[{},{'VolumeOptions':{'Subpath':'s'}}]}}"))
         .contains("HostConfig.Mounts.VolumeOptions.Subpath requires");
-    assertThat(ask("POST /v1.42/volumes/create", "{'ClusterVolumeSpec':{}}")).startsWith("501");
-    assertThat(ask("PUT /v1.42/volumes/v?version=1", "{}")).startsWith("501");
+
     for (String filters :
         List.of("{", "%zz", "{'all':['maybe']}", "{'until':['1h']}", "{'a':['b']}")) {
       assertThat(ask("POST /v1.42/volumes/prune?filters=" + filters, "")).startsWith("400");

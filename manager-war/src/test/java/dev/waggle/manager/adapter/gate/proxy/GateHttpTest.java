@@ -477,7 +477,7 @@ class GateHttpTest {
           .isEqualTo("{\"message\":\"No such container: web\"}\n");
       assertThat(wire.get("/images/a/b:1/json").text())
           .isEqualTo("{\"message\":\"No such image: a/b:1\"}\n");
-      assertThat(wire.get("/volumes/v").text())
+      assertThat(wire.get("/v1.41/volumes/v").text())
           .isEqualTo("{\"message\":\"get v: no such volume\"}\n");
       Answer unknown = wire.get("/nosuch");
       assertThat(unknown.status()).isEqualTo(404);

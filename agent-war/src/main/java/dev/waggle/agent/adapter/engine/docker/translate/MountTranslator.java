@@ -44,7 +44,8 @@ public final class MountTranslator {
           throw invalid("invalid npipe source, source must not be empty");
         }
       }
-      case IMAGE, CLUSTER -> throw invalid("invalid mount type: " + type(mount).apiName());
+      case CLUSTER -> {} // a bind by the time the container is created
+      case IMAGE -> throw invalid("invalid mount type: " + type(mount).apiName());
     }
   }
 

@@ -1,0 +1,237 @@
+package dev.waggle.agent.adapter.csi;
+
+import static dev.waggle.agent.adapter.csi.Proto.EMPTY;
+
+import dev.waggle.dispatch.volume.VolumeOrder;
+import dev.waggle.dispatch.volume.VolumeOrder.Subject;
+import dev.waggle.dispatch.volume.VolumeOutcome;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.object.node.CsiInfo;
+import dev.waggle.model.object.volume.VolumeDetails;
+import dev.waggle.model.spec.volume.MountVolume;
+import dev.waggle.model.spec.volume.Topology;
+import dev.waggle.model.spec.volume.VolumeAccessMode;
+import dev.waggle.model.spec.volume.VolumeSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The CSI calls of one order. The numbers are those of {@code csi.proto}, version 1. No request
+ * sets {@code readonly}: tasks share a mount, and drivers refuse the flag. A task's bind has it.
+ */
+final class CsiCalls {
+  /** Inside the plugin. Drivers that are packaged for Docker count on these. */
+  static final String PUBLISHED = "/data/published/";
+
+  private static final String STAGED = "/data/staged/";
+
+  private static final int CONTROLLER_SERVICE = 1;
+  private static final int CREATE_DELETE_VOLUME = 1;
+  private static final int PUBLISH_UNPUBLISH_VOLUME = 2;
+  private static final int STAGE_UNSTAGE_VOLUME = 1;
+
+  private static final int SINGLE_NODE_WRITER = 1;
+  private static final int SINGLE_NODE_READER_ONLY = 2;
+  private static final int MULTI_NODE_READER_ONLY = 3;
+  private static final int MULTI_NODE_SINGLE_WRITER = 4;
+  private static final int MULTI_NODE_MULTI_WRITER = 5;
+
+  private final Transport plugin;
+  private final VolumeOrder order;
+  private final Subject volume;
+  private final Map<String, String> secrets;
+
+  /** How each request begins, once the volume is created. */
+  private final Proto identified;
+
+  /** Throws {@link CsiFailure}. */
+  interface Transport {
+    Proto call(String method, Proto request);
+  }
+
+  CsiCalls(Transport plugin, VolumeOrder order, Map<String, String> secrets) {
+    this.plugin = plugin;
+    this.order = order;
+    this.volume = order.volume();
+    this.secrets = secrets;
+    this.identified = EMPTY.with(1, volume.storageId());
+  }
+
+  static CsiInfo describe(Transport plugin, String name) {
+    probe(plugin);
+    Proto info = plugin.call("Node/NodeGetInfo", EMPTY);
+    return new CsiInfo(
+        Optional.of(name),
+        Optional.of(required(info.text(1), "node id")),
+        Optional.of(info.number(2)).filter(most -> most > 0),
+        info.messages(3).findFirst().map(CsiCalls::topology));
+  }
+
+  VolumeOutcome carryOut() {
+    probe(plugin);
+    switch (order.action()) {
+      case CREATE -> {
+        return VolumeOutcome.done(order, Optional.of(create()), Map.of());
+      }
+      case ATTACH -> {
+        return VolumeOutcome.done(order, Optional.empty(), attach());
+      }
+      case MOUNT -> mount();
+      case UNMOUNT -> unmount();
+      case DETACH ->
+          control(
+              PUBLISH_UNPUBLISH_VOLUME,
+              "ControllerUnpublishVolume",
+              identified.with(2, order.storageNode()).with(3, secrets));
+      case DELETE -> control(CREATE_DELETE_VOLUME, "DeleteVolume", identified.with(2, secrets));
+      case AWAIT, CONFIRM -> throw new AssertionError("not for a plugin: " + order);
+    }
+    return VolumeOutcome.done(order);
+  }
+
+  private static void probe(Transport plugin) {
+    if (plugin.call("Identity/Probe", EMPTY).messages(1).anyMatch(ready -> ready.number(1) == 0)) {
+      throw new CsiFailure("the plugin is not ready");
+    }
+  }
+
+  /** A plugin that creates nothing knows its volumes by name. */
+  private VolumeDetails create() {
+    VolumeSpec spec = volume.spec().orElseThrow();
+    // The docker command always sends both, but the specification forbids empty ones.
+    Stream<Proto> range =
+        spec.capacityRange().stream()
+            .map(
+                bytes ->
+                    EMPTY
+                        .with(1, bytes.requiredBytes().orElse(0L))
+                        .with(2, bytes.limitBytes().orElse(0L)))
+            .filter(CsiCalls::saysSomething);
+    Stream<Proto> places =
+        spec.accessibilityRequirements().stream()
+            .map(
+                all ->
+                    EMPTY.with(1, topologies(all.requisite())).with(2, topologies(all.preferred())))
+            .filter(CsiCalls::saysSomething);
+    Proto made =
+        control(
+                CREATE_DELETE_VOLUME,
+                "CreateVolume",
+                EMPTY
+                    .with(1, volume.name())
+                    .with(2, range)
+                    .with(3, capability())
+                    .with(4, volume.parameters())
+                    .with(5, secrets)
+                    .with(7, places))
+            .map(answer -> answer.message(1))
+            .orElse(EMPTY.with(2, volume.name()));
+    return new VolumeDetails(
+        Optional.of(made.number(1)).filter(bytes -> bytes > 0),
+        Optional.of(made.map(3)).filter(all -> !all.isEmpty()),
+        Optional.of(required(made.text(2), "volume id")),
+        Optional.of(made.messages(5).map(CsiCalls::topology).toList())
+            .filter(all -> !all.isEmpty()));
+  }
+
+  private Map<String, String> attach() {
+    return control(
+            PUBLISH_UNPUBLISH_VOLUME,
+            "ControllerPublishVolume",
+            identified
+                .with(2, order.storageNode())
+                .with(3, capability())
+                .with(5, secrets)
+                .with(6, volume.context()))
+        .orElse(EMPTY)
+        .map(1);
+  }
+
+  private void mount() {
+    Proto attached = identified.with(2, order.publishContext());
+    if (stages()) {
+      attached = attached.with(3, STAGED + volume.id());
+      plugin.call(
+          "Node/NodeStageVolume",
+          attached.with(4, capability()).with(5, secrets).with(6, volume.context()));
+    }
+    plugin.call(
+        "Node/NodePublishVolume",
+        attached
+            .with(4, PUBLISHED + volume.id())
+            .with(5, capability())
+            .with(7, secrets)
+            .with(8, volume.context()));
+  }
+
+  private void unmount() {
+    plugin.call("Node/NodeUnpublishVolume", identified.with(2, PUBLISHED + volume.id()));
+    if (stages()) {
+      plugin.call("Node/NodeUnstageVolume", identified.with(2, STAGED + volume.id()));
+    }
+  }
+
+  /** Empty if the plugin has no such call. */
+  private Optional<Proto> control(int capability, String method, Proto request) {
+    return lists("Identity/GetPluginCapabilities", CONTROLLER_SERVICE)
+            && lists("Controller/ControllerGetCapabilities", capability)
+        ? Optional.of(plugin.call("Controller/" + method, request))
+        : Optional.empty();
+  }
+
+  private boolean stages() {
+    return lists("Node/NodeGetCapabilities", STAGE_UNSTAGE_VOLUME);
+  }
+
+  private boolean lists(String method, int capability) {
+    return plugin
+        .call(method, EMPTY)
+        .messages(1)
+        .anyMatch(one -> one.message(1).number(1) == capability);
+  }
+
+  private Proto capability() {
+    VolumeSpec spec = volume.spec().orElseThrow();
+    Proto mode = EMPTY.with(3, EMPTY.with(1, mode(spec)));
+    Optional<MountVolume> mounted = spec.accessMode().flatMap(VolumeAccessMode::mountVolume);
+    if (mounted.isEmpty()) {
+      return mode.with(1, EMPTY);
+    }
+    Proto mount = EMPTY.with(1, mounted.get().fsType().orElse(""));
+    for (String flag : mounted.get().mountFlags().orElse(List.of())) {
+      mount = mount.with(2, flag);
+    }
+    return mode.with(2, mount);
+  }
+
+  private static int mode(VolumeSpec spec) {
+    return switch (spec.sharing()) {
+      case NONE -> SINGLE_NODE_WRITER;
+      case READONLY -> spec.isSingleNode() ? SINGLE_NODE_READER_ONLY : MULTI_NODE_READER_ONLY;
+      case ONEWRITER -> spec.isSingleNode() ? SINGLE_NODE_WRITER : MULTI_NODE_SINGLE_WRITER;
+      case ALL -> spec.isSingleNode() ? SINGLE_NODE_WRITER : MULTI_NODE_MULTI_WRITER;
+    };
+  }
+
+  private static Stream<Proto> topologies(Optional<List<Topology>> all) {
+    return all.orElse(List.of()).stream()
+        .map(one -> EMPTY.with(1, one.segments().orElse(Map.of())));
+  }
+
+  private static Topology topology(Proto said) {
+    return new Topology(Optional.of(said.map(1)), Extra.NONE);
+  }
+
+  private static boolean saysSomething(Proto message) {
+    return message.fields().getSerializedSize() > 0;
+  }
+
+  private static String required(String text, String what) {
+    if (text.isEmpty()) {
+      throw new CsiFailure("the plugin's answer has no " + what);
+    }
+    return text;
+  }
+}

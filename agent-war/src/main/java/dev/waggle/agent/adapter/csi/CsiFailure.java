@@ -1,0 +1,10 @@
+package dev.waggle.agent.adapter.csi;
+
+/** A plugin has not done what it was asked. The message is for the operator. */
+final class CsiFailure extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  CsiFailure(String message) {
+    super(message);
+  }
+}

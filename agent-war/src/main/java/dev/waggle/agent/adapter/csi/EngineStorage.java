@@ -1,0 +1,209 @@
+package dev.waggle.agent.adapter.csi;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.core.volume.Storage;
+import dev.waggle.agent.core.volume.VolumeCall;
+import dev.waggle.agent.core.volume.VolumeCall.Result;
+import dev.waggle.dispatch.volume.VolumeOrder;
+import dev.waggle.dispatch.volume.VolumeOrder.Action;
+import dev.waggle.dispatch.volume.VolumeOrder.Subject;
+import dev.waggle.dispatch.volume.VolumeOutcome;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.node.CsiInfo;
+import dev.waggle.node.EnginePlugins;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The CSI plugins that the host's engine manages. Without one, no class of gRPC is loaded. */
+public final class EngineStorage implements Storage {
+  private static final Logger LOG = System.getLogger(EngineStorage.class.getName());
+  private static final Duration QUESTION = Duration.ofSeconds(15);
+
+  /** A first mount may format the disk. */
+  private static final Duration NODE_CALL = Duration.ofMinutes(2);
+
+  /** The specification allows a context 4 KiB, and a heartbeat must hold many outcomes. */
+  private static final int OUTCOME_BYTES = 8 << 10;
+
+  private final LocalHttp engine;
+  private final EnginePlugins sockets;
+  private final ObjectMapper json = new ObjectMapper();
+
+  public EngineStorage(Path engineSocket, EnginePlugins sockets) {
+    this.engine = new LocalHttp(engineSocket);
+    this.sockets = sockets;
+  }
+
+  @Override
+  public Optional<List<Plugin>> plugins() {
+    try {
+      return Optional.of(
+          get("/plugins")
+              .valueStream()
+              .filter(one -> one.path("Enabled").asBoolean())
+              .map(EngineStorage::plugin)
+              .filter(one -> !one.capabilities().isEmpty())
+              .toList());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Plugin plugin(JsonNode listed) {
+    JsonNode types = listed.at("/Config/Interface/Types");
+    return new Plugin(
+        listed.path("Id").asText(),
+        listed.path("Name").asText(),
+        Stream.of(VolumeOrder.CONTROLLER, VolumeOrder.NODE)
+            .filter(
+                word ->
+                    types
+                        .valueStream()
+                        .anyMatch(type -> type.asText().startsWith("docker." + word + "/")))
+            .toList());
+  }
+
+  @Override
+  public Optional<CsiInfo> describe(Plugin plugin) {
+    try (CsiChannel channel =
+        new CsiChannel(
+            sockets.socket(plugin.name(), VolumeOrder.NODE),
+            System.nanoTime() + QUESTION.toNanos())) {
+      return Optional.of(CsiCalls.describe(channel, plugin.name()));
+    } catch (IOException | RuntimeException | Error e) {
+      LOG.log(
+          Level.WARNING,
+          "cannot use the CSI plugin {0}: {1}",
+          plugin.name(),
+          VolumeOutcome.brief(words(e)));
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Result carryOut(VolumeCall call) {
+    Map<String, String> secrets = new TreeMap<>();
+    call.secrets()
+        .forEach((key, data) -> secrets.put(key, new String(data.bytes(), StandardCharsets.UTF_8)));
+    try {
+      return carryOut(call, secrets);
+    } catch (IOException | RuntimeException | Error e) {
+      return new Result(VolumeOutcome.failed(call.order(), masked(words(e), secrets.values())));
+    }
+  }
+
+  private Result carryOut(VolumeCall call, Map<String, String> secrets) throws IOException {
+    VolumeOrder order = call.order();
+    Action action = order.action();
+    long deadline =
+        System.nanoTime()
+            + (action.isOfController() ? VolumeOrder.CONTROLLER_CALL : NODE_CALL).toNanos();
+    if (action == Action.CONFIRM || action == Action.UNMOUNT) {
+      requireStopped(order);
+      if (action == Action.CONFIRM || !call.mayBeMounted()) {
+        return new Result(VolumeOutcome.done(order));
+      }
+    }
+    order
+        .volume()
+        .secrets()
+        .forEach(
+            (key, name) -> {
+              if (!secrets.containsKey(key)) {
+                throw new CsiFailure("secret " + name + " not found: create it again");
+              }
+            });
+    Path socket =
+        sockets.socket(
+            order.volume().plugin(),
+            action.isOfController() ? VolumeOrder.CONTROLLER : VolumeOrder.NODE);
+    Optional<String> path =
+        action == Action.MOUNT ? Optional.of(onHost(order.volume())) : Optional.empty();
+    try (CsiChannel channel = new CsiChannel(socket, deadline)) {
+      VolumeOutcome outcome = new CsiCalls(channel, order, secrets).carryOut();
+      if (EngineJson.log().toJsonBytes(outcome).length > OUTCOME_BYTES) {
+        throw new CsiFailure("the plugin's answer is larger than " + OUTCOME_BYTES + " bytes");
+      }
+      return new Result(outcome, path);
+    }
+  }
+
+  /** An unmount succeeds under a running container, such as one that was restarted by hand. */
+  private void requireStopped(VolumeOrder order) throws IOException {
+    for (JsonNode container : get("/containers/json")) {
+      String task = container.path("Labels").path("com.docker.swarm.task.id").asText();
+      boolean counts =
+          order.action() == Action.UNMOUNT
+              || order.holder().map(TaskId::value).equals(Optional.of(task));
+      if (counts
+          && container
+              .path("Mounts")
+              .valueStream()
+              .anyMatch(
+                  mount -> mount.path("Source").asText().endsWith("/" + order.volume().id()))) {
+        throw new CsiFailure("container " + container.at("/Names/0").asText() + " still uses it");
+      }
+    }
+  }
+
+  /** Without the propagation a task would write to an empty directory of the host. */
+  private String onHost(Subject volume) throws IOException {
+    JsonNode plugin = get("/plugins/" + volume.plugin() + "/json");
+    Path shared = Path.of(plugin.at("/Config/PropagatedMount").asText());
+    Path target = Path.of(CsiCalls.PUBLISHED + volume.id());
+    if (!target.startsWith(shared)) {
+      throw new CsiFailure("the plugin needs the propagatedMount " + target.getParent());
+    }
+    return Path.of(
+            get("/info").path("DockerRootDir").asText(),
+            "plugins",
+            plugin.path("Id").asText(),
+            "propagated-mount")
+        .resolve(shared.relativize(target))
+        .toString();
+  }
+
+  private JsonNode get(String path) throws IOException {
+    HttpAnswer answer = engine.get(path, QUESTION);
+    if (!answer.isSuccess()) {
+      throw new IOException("the engine answered " + answer.status() + " for " + path);
+    }
+    return json.readTree(answer.body());
+  }
+
+  private static String words(Throwable failure) {
+    return failure instanceof IOException || failure instanceof CsiFailure
+        ? String.valueOf(failure.getMessage())
+        : "internal error on this node: " + failure;
+  }
+
+  /** A plugin may quote its request. Line by line, because it may have escaped the line ends. */
+  private static String masked(String text, Collection<String> secrets) {
+    String rest = text;
+    for (String line :
+        secrets.stream()
+            .flatMap(String::lines)
+            .map(String::strip)
+            .filter(one -> !one.isEmpty())
+            .sorted(Comparator.comparing(String::length).reversed())
+            .toList()) {
+      rest = rest.replace(line, "*");
+    }
+    return rest;
+  }
+}

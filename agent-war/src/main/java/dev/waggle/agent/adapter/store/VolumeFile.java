@@ -1,0 +1,42 @@
+package dev.waggle.agent.adapter.store;
+
+import dev.waggle.agent.core.volume.Storage;
+import dev.waggle.dispatch.volume.VolumeOrder.Subject;
+import dev.waggle.json.SummedJson;
+import dev.waggle.model.object.node.CsiInfo;
+import dev.waggle.node.AgentDirectory;
+import dev.waggle.node.WholeFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** {@code <data>/agent/volumes.json}: the cluster volumes that this node may have mounted. */
+public final class VolumeFile {
+  private static final String NAME = "volumes.json";
+  private final Path directory;
+
+  /**
+   * @param plugins so that the node's description does not lose them with each restart
+   */
+  public record KeptVolumes(
+      int format, List<Subject> volumes, List<Storage.Plugin> plugins, List<CsiInfo> infos) {}
+
+  public VolumeFile(Path data) {
+    directory = data.resolve(AgentDirectory.NAME);
+  }
+
+  public KeptVolumes read() {
+    return LocalTaskStore.read(directory.resolve(NAME), KeptVolumes.class)
+        .orElse(new KeptVolumes(LocalTaskStore.FORMAT, List.of(), List.of(), List.of()));
+  }
+
+  public void write(List<Subject> volumes, List<Storage.Plugin> plugins, List<CsiInfo> infos)
+      throws IOException {
+    WholeFile.replaceDurably(
+        directory,
+        Map.of(
+            NAME,
+            SummedJson.toBytes(new KeptVolumes(LocalTaskStore.FORMAT, volumes, plugins, infos))));
+  }
+}

@@ -1,0 +1,155 @@
+package dev.waggle.agent.app;
+
+import dev.waggle.agent.adapter.store.VolumeFile;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.agent.core.volume.NodeVolumes;
+import dev.waggle.agent.core.volume.Storage;
+import dev.waggle.agent.core.volume.Storage.Plugin;
+import dev.waggle.agent.core.volume.VolumeCall;
+import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.dispatch.volume.VolumeOrder;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.node.CsiInfo;
+import dev.waggle.model.object.node.EngineDescription;
+import dev.waggle.model.object.node.PluginDescription;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Carries out what {@link NodeVolumes} decides, each call on a thread of its own, and finds the
+ * host's CSI plugins. Confined to the loop's thread.
+ */
+final class VolumeRunner {
+  private static final long LIST_MILLIS = 20_000;
+  private final Optional<Storage> storage;
+  private final VolumeFile file;
+  private final NodeVolumes volumes;
+  private final Executor worker;
+  private final Executor loop;
+  private final LongSupplier clock;
+  private final Map<String, CsiInfo> described = new TreeMap<>();
+  private boolean hasUnsavedPlugins;
+  private List<Plugin> plugins = List.of();
+  private long listAtMillis = Long.MIN_VALUE;
+  private Optional<String> warning = Optional.empty();
+
+  VolumeRunner(
+      Path data, Optional<Storage> storage, Executor worker, Executor loop, LongSupplier clock) {
+    this.storage = storage;
+    this.file = new VolumeFile(data);
+    VolumeFile.KeptVolumes kept = file.read();
+    this.volumes = new NodeVolumes(kept.volumes());
+    if (storage.isPresent()) {
+      plugins = kept.plugins();
+      kept.infos().forEach(info -> described.put(info.pluginName().orElse(""), info));
+    }
+    this.worker = worker;
+    this.loop = loop;
+    this.clock = clock;
+  }
+
+  NodeVolumes core() {
+    return volumes;
+  }
+
+  Optional<String> warning() {
+    return warning;
+  }
+
+  void step(Map<TaskId, LocalTask> tasks, boolean hasSession, boolean hasEngine) {
+    if (storage.isEmpty() || !hasEngine) {
+      volumes.engineAway();
+      return;
+    }
+    Storage own = storage.get();
+    long now = clock.getAsLong();
+    if (now >= listAtMillis) {
+      listAtMillis = now + LIST_MILLIS;
+      ask(own::plugins, found -> found.ifPresent(all -> listed(own, all)));
+    }
+    warning = hasUnsavedPlugins || volumes.hasUnsavedNotes() ? save() : Optional.empty();
+    if (!volumes.isIdle()) {
+      for (VolumeCall call : volumes.next(tasks, hasSession, now)) {
+        ask(() -> own.carryOut(call), result -> volumes.finished(call, result, clock.getAsLong()));
+      }
+    }
+  }
+
+  private Optional<String> save() {
+    try {
+      file.write(volumes.notes(), plugins, infos());
+      hasUnsavedPlugins = false;
+      volumes.saved();
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.of("no cluster volume is mounted until the data directory can be written");
+    }
+  }
+
+  /** A plugin that fails later keeps its description: a task then says what is wrong. */
+  private void listed(Storage own, List<Plugin> all) {
+    hasUnsavedPlugins |= !Set.copyOf(all).equals(Set.copyOf(plugins));
+    plugins = all;
+    described.keySet().retainAll(all.stream().map(Plugin::name).toList());
+    for (Plugin plugin : plugins) {
+      if (plugin.capabilities().contains(VolumeOrder.NODE)) {
+        ask(
+            () -> own.describe(plugin),
+            info ->
+                info.ifPresent(
+                    said -> hasUnsavedPlugins |= !said.equals(described.put(plugin.name(), said))));
+      }
+    }
+  }
+
+  /** The same with the plugins in the node's description. */
+  Hello completed(Hello hello) {
+    if (plugins.isEmpty()) {
+      return hello;
+    }
+    EngineDescription engine = hello.description().engine();
+    List<PluginDescription> all = new ArrayList<>(engine.plugins().orElse(List.of()));
+    plugins.forEach(
+        plugin ->
+            plugin
+                .capabilities()
+                .forEach(type -> all.add(new PluginDescription(type, plugin.name()))));
+    List<PluginDescription> sorted =
+        all.stream()
+            .distinct()
+            .sorted(
+                Comparator.comparing(PluginDescription::type)
+                    .thenComparing(PluginDescription::name))
+            .toList();
+
+    return hello.withDescription(
+        hello
+            .description()
+            .withEngine(
+                new EngineDescription(engine.engineVersion(), engine.labels(), Optional.of(sorted)))
+            .withCsiInfo(Optional.of(infos()).filter(some -> !some.isEmpty())));
+  }
+
+  private <T> void ask(Supplier<T> question, Consumer<T> then) {
+    worker.execute(
+        () -> {
+          T answer = question.get();
+          loop.execute(() -> then.accept(answer));
+        });
+  }
+
+  private List<CsiInfo> infos() {
+    return List.copyOf(described.values());
+  }
+}

@@ -1,0 +1,308 @@
+package dev.waggle.agent.core.volume;
+
+import dev.waggle.agent.core.assign.AssignedWork;
+import dev.waggle.agent.core.assign.AssignmentReducer;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.agent.core.volume.TaskMounts.Use;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.volume.VolumeOrder;
+import dev.waggle.dispatch.volume.VolumeOrder.Action;
+import dev.waggle.dispatch.volume.VolumeOrder.Subject;
+import dev.waggle.dispatch.volume.VolumeOutcome;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.id.VolumeId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Turns the leader's orders into calls. A volume has one call at a time and its own backoff, so a
+ * bad one holds up no other. Confined to its owner's thread.
+ *
+ * <p>Each task gets a mount call of its own. After a restart of the machine or the engine the path
+ * may be an empty directory, and a database would start on that.
+ */
+public final class NodeVolumes {
+  /** So many calls begin within a second. Those that hang take nobody's place. */
+  private static final int AT_ONCE = 16;
+
+  private static final long LONGEST_PAUSE_MILLIS = 30_000;
+  private static final long LEASE_MILLIS = VolumeOrder.LEASE.toMillis();
+  private final SortedMap<VolumeId, Subject> notes = new TreeMap<>();
+  private final Map<String, Attempt> attempts = new HashMap<>();
+  private final Map<VolumeId, Long> busySince = new HashMap<>();
+  private final Map<Use, String> paths = new HashMap<>();
+  private Set<VolumeId> saved;
+  private List<VolumeOrder> orders = List.of();
+  private Map<String, Payload> secrets = Map.of();
+  private boolean knowsOrders;
+  private boolean ofThisSession;
+  private long heardMillis;
+  private long trustsFromMillis;
+
+  private record Attempt(VolumeOutcome outcome, long pauseMillis, long againMillis) {}
+
+  /**
+   * @param kept the volumes that an earlier process may have mounted
+   */
+  public NodeVolumes(List<Subject> kept) {
+    kept.forEach(note -> notes.put(note.id(), note));
+    saved = Set.copyOf(notes.keySet());
+  }
+
+  /** Whether there is nothing to do, to save or to tell. */
+  public boolean isIdle() {
+    return orders.isEmpty() && notes.isEmpty() && saved.isEmpty();
+  }
+
+  public void sessionStarted(long now) {
+    ofThisSession = false;
+    heardMillis = now;
+    trustsFromMillis = now;
+  }
+
+  /** Any message of the session. */
+  public void told(ManagerMessage message, AssignedWork work, long now) {
+    if (now - heardMillis > LEASE_MILLIS) {
+      trustsFromMillis =
+          now + 2 * LEASE_MILLIS; // the process stood still: what it reads now may be old
+    }
+    heardMillis = now;
+    if (message instanceof ManagerMessage.Volumes all
+        && work.sequence().isPresent()
+        && AssignmentReducer.isAdmitted(work, all.fence())) {
+      take(all.orders(), all.secrets());
+      ofThisSession = true;
+    }
+  }
+
+  /** The node is in no swarm: it unmounts all as its tasks end. */
+  public void left() {
+    take(List.of(), Map.of());
+  }
+
+  private void take(List<VolumeOrder> all, Map<String, Payload> theirSecrets) {
+    orders = all;
+    secrets = theirSecrets;
+    knowsOrders = true;
+    all.stream()
+        .filter(order -> order.action() == Action.MOUNT)
+        .forEach(order -> notes.put(order.volume().id(), order.volume().bare()));
+    attempts
+        .keySet()
+        .retainAll(
+            Stream.concat(all.stream(), strays())
+                .map(VolumeOrder::ticket)
+                .collect(Collectors.toSet()));
+  }
+
+  /** The plugins may restart with it, and lose their mounts. */
+  public void engineAway() {
+    paths.clear();
+  }
+
+  /** The volumes that may be mounted here. None is mounted before its note is {@link #saved}. */
+  public List<Subject> notes() {
+    return List.copyOf(notes.values());
+  }
+
+  public boolean hasUnsavedNotes() {
+    return !saved.equals(notes.keySet());
+  }
+
+  public void saved() {
+    saved = Set.copyOf(notes.keySet());
+  }
+
+  /**
+   * The calls to begin now; {@link #finished} is to follow for each. Ask at least once a second.
+   */
+  public List<VolumeCall> next(Map<TaskId, LocalTask> tasks, boolean hasSession, long now) {
+    paths
+        .keySet()
+        .removeIf(
+            use ->
+                Optional.ofNullable(tasks.get(use.task())).filter(NodeVolumes::isComing).isEmpty());
+    Map<VolumeId, List<LocalTask>> users = new HashMap<>();
+    tasks.values().stream()
+        .filter(task -> !task.state().isTerminal())
+        .forEach(
+            task ->
+                task.assigned()
+                    .task()
+                    .volumeIds()
+                    .forEach(id -> users.computeIfAbsent(id, any -> new ArrayList<>()).add(task)));
+    long room = AT_ONCE - busySince.values().stream().filter(since -> now - since < 1_000).count();
+    List<VolumeCall> calls = new ArrayList<>();
+    for (VolumeOrder order :
+        Stream.concat(hasSession && ofThisSession ? orders.stream() : Stream.empty(), strays())
+            .sorted(Comparator.comparingLong(this::dueMillis))
+            .toList()) {
+      VolumeId id = order.volume().id();
+      List<LocalTask> own = users.getOrDefault(id, List.of());
+      if (calls.size() < room
+          && dueMillis(order) <= now
+          && !busySince.containsKey(id)
+          && mayBegin(order, own, now)) {
+        busySince.put(id, now);
+        calls.add(
+            new VolumeCall(
+                order,
+                secretsOf(order),
+                order.action() == Action.MOUNT ? waiting(order, own) : List.of(),
+                notes.containsKey(id)));
+      }
+    }
+    return calls;
+  }
+
+  private boolean mayBegin(VolumeOrder order, List<LocalTask> users, long now) {
+    return switch (order.action()) {
+      case CREATE, ATTACH, DETACH, DELETE ->
+          now >= trustsFromMillis && now - heardMillis <= LEASE_MILLIS;
+      case AWAIT -> false;
+      case MOUNT -> saved.contains(order.volume().id()) && !waiting(order, users).isEmpty();
+      case CONFIRM -> users.stream().noneMatch(task -> task.withdrawn() || isHolder(order, task));
+      case UNMOUNT -> users.isEmpty();
+    };
+  }
+
+  private List<TaskId> waiting(VolumeOrder order, List<LocalTask> users) {
+    return users.stream()
+        .filter(
+            task ->
+                isComing(task)
+                    && (isHolder(order, task)
+                        || !isExclusive(order.volume(), task.assigned().task())))
+        .map(LocalTask::id)
+        .filter(task -> !paths.containsKey(new Use(task, order.volume().id())))
+        .toList();
+  }
+
+  private static boolean isHolder(VolumeOrder order, LocalTask task) {
+    return order.holder().equals(Optional.of(task.id()));
+  }
+
+  private static boolean isExclusive(Subject volume, Task task) {
+    List<Mount> mounts =
+        task.spec().orElseThrow().containerOrEmpty().mountsOrEmpty().stream()
+            .filter(Mount::isCluster)
+            .toList();
+    return volume
+        .spec()
+        .orElseThrow()
+        .sharing()
+        .isExclusive(mounts.get(task.volumeIds().indexOf(volume.id())));
+  }
+
+  private static boolean isComing(LocalTask task) {
+    return !task.withdrawn()
+        && task.state().isBefore(TaskState.RUNNING)
+        && task.assigned().desiredState().isBefore(TaskState.SHUTDOWN);
+  }
+
+  /** What was mounted for a volume that the swarm has forgotten. */
+  private Stream<VolumeOrder> strays() {
+    Set<VolumeId> named =
+        orders.stream()
+            .filter(order -> !order.action().isOfController())
+            .map(order -> order.volume().id())
+            .collect(Collectors.toSet());
+    return notes.values().stream()
+        .filter(note -> knowsOrders && !named.contains(note.id()))
+        .map(
+            note ->
+                new VolumeOrder(
+                    note.id().value(),
+                    Action.UNMOUNT,
+                    note,
+                    "",
+                    Map.of(),
+                    Optional.empty(),
+                    Optional.empty()));
+  }
+
+  private Map<String, Payload> secretsOf(VolumeOrder order) {
+    Map<String, Payload> found = new TreeMap<>();
+    order
+        .volume()
+        .secrets()
+        .forEach(
+            (key, name) ->
+                Optional.ofNullable(secrets.get(name)).ifPresent(data -> found.put(key, data)));
+    return found;
+  }
+
+  private Optional<Attempt> last(VolumeOrder order) {
+    return Optional.ofNullable(attempts.get(order.ticket()));
+  }
+
+  private long dueMillis(VolumeOrder order) {
+    return last(order).map(Attempt::againMillis).orElse(Long.MIN_VALUE);
+  }
+
+  public void finished(VolumeCall call, VolumeCall.Result result, long now) {
+    VolumeOrder order = call.order();
+    VolumeId id = order.volume().id();
+    busySince.remove(id);
+    if (result.outcome().failure().isPresent()) {
+      long pause =
+          Math.min(LONGEST_PAUSE_MILLIS, 2 * last(order).map(Attempt::pauseMillis).orElse(500L));
+      attempts.put(order.ticket(), new Attempt(result.outcome(), pause, now + pause));
+    } else if (order.action() == Action.MOUNT) {
+      attempts.remove(order.ticket());
+      call.tasks().forEach(task -> paths.put(new Use(task, id), result.path().orElseThrow()));
+    } else {
+      attempts.put(order.ticket(), new Attempt(result.outcome(), 0, Long.MAX_VALUE));
+      if (order.action() == Action.UNMOUNT) {
+        notes.remove(id);
+        take(orders, secrets); // a stray may have been ordered again meanwhile
+      }
+    }
+  }
+
+  /** For the heartbeat. Successes come first, so that failing volumes cannot crowd them out. */
+  public List<VolumeOutcome> outcomes() {
+    return orders.stream()
+        .flatMap(
+            order ->
+                last(order)
+                    .map(Attempt::outcome)
+                    .filter(outcome -> outcome.isNewsFor(order))
+                    .stream())
+        .sorted(Comparator.comparing(outcome -> outcome.failure().isPresent()))
+        .limit(VolumeOutcome.MOST)
+        .toList();
+  }
+
+  public TaskMounts mounts() {
+    if (isIdle()) {
+      return TaskMounts.NONE;
+    }
+    Map<VolumeId, String> waits = new HashMap<>();
+    for (VolumeOrder order : orders) {
+      if (order.action() == Action.AWAIT || order.action() == Action.MOUNT) {
+        Optional<String> why =
+            order.action() == Action.AWAIT
+                ? order.failure()
+                : last(order).flatMap(attempt -> attempt.outcome().failure());
+        waits.put(
+            order.volume().id(),
+            "waiting for volume " + order.volume().name() + why.map(": "::concat).orElse(""));
+      }
+    }
+    return new TaskMounts(Map.copyOf(paths), waits);
+  }
+}

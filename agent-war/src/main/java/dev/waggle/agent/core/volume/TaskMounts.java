@@ -1,0 +1,67 @@
+package dev.waggle.agent.core.volume;
+
+import dev.waggle.agent.core.task.TaskAction;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.id.VolumeId;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The cluster volumes of the tasks that have not started yet.
+ *
+ * @param paths on the host, of those that were mounted for the task
+ * @param waits what a task says that still lacks the volume
+ */
+public record TaskMounts(Map<Use, String> paths, Map<VolumeId, String> waits) {
+  public static final TaskMounts NONE = new TaskMounts(Map.of(), Map.of());
+
+  /** A volume of a task. */
+  public record Use(TaskId task, VolumeId volume) {}
+
+  /** Why the action must wait. */
+  public Optional<String> obstacle(AssignedTask task, TaskAction action) {
+    if (task.task().volumes().isEmpty()
+        || !(action instanceof TaskAction.Prepare || action instanceof TaskAction.Start)) {
+      return Optional.empty();
+    }
+    return task.task().volumeIds().stream()
+        .filter(id -> !paths.containsKey(new Use(task.id(), id)))
+        .findFirst()
+        .map(id -> waits.getOrDefault(id, "waiting for volume " + id));
+  }
+
+  /** The task with a bind in place of each cluster volume that is mounted. */
+  public AssignedTask bound(AssignedTask task) {
+    Iterator<VolumeId> ids = task.task().volumeIds().iterator();
+    if (!ids.hasNext()) {
+      return task;
+    }
+    TaskSpec spec = task.task().spec().orElseThrow();
+    List<Mount> mounts = new ArrayList<>();
+    for (Mount mount : spec.containerOrEmpty().mountsOrEmpty()) {
+      String path = mount.isCluster() ? paths.get(new Use(task.id(), ids.next())) : null;
+      mounts.add(
+          path == null
+              ? mount
+              : mount
+                  .with()
+                  .type(Optional.of(MountType.BIND.apiName()))
+                  .source(Optional.of(path))
+                  .bindOptions(Optional.empty())
+                  .volumeOptions(Optional.empty())
+                  .tmpfsOptions(Optional.empty())
+                  .build());
+    }
+    return task.withTask(
+        task.task()
+            .withSpec(
+                spec.withContainerSpec(spec.containerOrEmpty().withMounts(Optional.of(mounts)))));
+  }
+}

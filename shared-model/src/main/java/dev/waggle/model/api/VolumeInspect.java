@@ -1,0 +1,24 @@
+package dev.waggle.model.api;
+
+import dev.waggle.model.object.Volume;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A volume as the API shows it.
+ *
+ * @param clusterVolume empty for a host's own
+ */
+public record VolumeInspect(
+    Optional<Volume> clusterVolume,
+    String createdAt,
+    String driver,
+    Optional<Map<String, String>> labels,
+    String mountpoint,
+    String name,
+    Optional<Map<String, String>> options,
+    String scope,
+    Optional<VolumeStatus> status) {
+  /** What holds a cluster volume up. Docker only logs that. */
+  public record VolumeStatus(String error) {}
+}
