@@ -8,11 +8,13 @@ import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
+import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.api.GoBoolean;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.QueryStringEncoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterVolumes {
   private static final String SINCE = "1.42";
+
+  /** Also the time in which a follower learns of the swarm's first volume. */
+  private static final Duration PATIENCE = Duration.ofMillis(250);
 
   private ClusterVolumes() {}
 
@@ -50,9 +55,7 @@ public final class ClusterVolumes {
     if (!seesThem(request)) {
       return NextHop.unchanged();
     }
-    return request
-        .upstreams()
-        .read(Paths.VOLUMES + query(request))
+    return read(request.upstreams(), Paths.VOLUMES + query(request))
         .thenCompose(
             swarm -> {
               List<?> ofSwarm = swarm.status() == 200 ? JsonTree.parseList(swarm) : List.of();
@@ -103,9 +106,7 @@ public final class ClusterVolumes {
             host ->
                 host.status() != 404
                     ? NextHop.unchanged()
-                    : request
-                        .upstreams()
-                        .read(path(request))
+                    : read(request.upstreams(), path(request))
                         .thenApply(
                             swarm ->
                                 swarm.status() == 200
@@ -113,6 +114,27 @@ public final class ClusterVolumes {
                                             .startsWith("volume ")
                                     ? then.apply(swarm)
                                     : new NextHop.Unchanged()));
+  }
+
+  /** A manager that knows of no cluster volume does not wait for a mute leader. */
+  private static CompletableFuture<DockerAnswer> read(Upstreams upstreams, String target) {
+    CompletableFuture<DockerAnswer> answer = upstreams.read(target);
+    return answer.applyToEither(
+        upstreams
+            .pause(PATIENCE)
+            .thenCompose(over -> answer.isDone() ? answer : unlessThereIsNone(upstreams, answer)),
+        Function.identity());
+  }
+
+  private static CompletableFuture<DockerAnswer> unlessThereIsNone(
+      Upstreams upstreams, CompletableFuture<DockerAnswer> answer) {
+    return upstreams
+        .replica(Paths.VOLUMES)
+        .thenCompose(
+            own ->
+                own.status() == 200 && JsonTree.parseList(own).isEmpty()
+                    ? completedFuture(DockerAnswer.error(404, "no cluster volumes"))
+                    : answer);
   }
 
   private static boolean seesThem(ApiRequest request) {

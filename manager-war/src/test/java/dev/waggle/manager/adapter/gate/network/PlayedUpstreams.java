@@ -36,6 +36,7 @@ public final class PlayedUpstreams implements Upstreams {
   boolean manager = true;
   boolean starting;
   boolean leaderAnswers = true;
+  Optional<CompletableFuture<DockerAnswer>> slowLeader = Optional.empty();
   boolean engineAnswers = true;
   boolean engine = true;
   Runnable meanwhile = () -> {};
@@ -141,7 +142,8 @@ public final class PlayedUpstreams implements Upstreams {
 
   @Override
   public CompletableFuture<DockerAnswer> leader(HttpMethod method, String target) {
-    return completedFuture(answer("leader", manager && leaderAnswers, inSwarm, method, target));
+    return slowLeader.orElseGet(
+        () -> completedFuture(answer("leader", manager && leaderAnswers, inSwarm, method, target)));
   }
 
   @Override

@@ -1,0 +1,46 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.gate.access.Route;
+import dev.waggle.manager.adapter.gate.engine.ClusterVolumes;
+import dev.waggle.manager.adapter.gate.handler.ApiRequest;
+import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** The host's volumes on a manager whose leader is mute. */
+class HostVolumesTest {
+  private final PlayedUpstreams sources = new PlayedUpstreams();
+  private final CompletableFuture<DockerAnswer> leader = new CompletableFuture<>();
+
+  @Test
+  void without_cluster_volumes_nothing_waits_for_the_leader() {
+    sources.inspected.put(Paths.VOLUMES, "[]");
+    assertThat(
+            List.of(
+                ClusterVolumes.list(request()),
+                ClusterVolumes.inspect(request()),
+                ClusterVolumes.remove(request())))
+        .allSatisfy(hop -> assertThat(hop).isCompletedWithValue(new NextHop.Unchanged()));
+  }
+
+  @Test
+  void with_cluster_volumes_a_slow_leader_is_heard() {
+    sources.inspected.put(Paths.VOLUMES, "[{'Name':'other'}]");
+    CompletableFuture<NextHop> hop = ClusterVolumes.inspect(request());
+    DockerAnswer found = new DockerAnswer(200, "{}");
+    leader.complete(found);
+    assertThat(hop).isCompletedWithValue(new NextHop.Answered(found));
+  }
+
+  private ApiRequest request() {
+    sources.slowLeader = Optional.of(leader);
+    return new ApiRequest(
+        null, null, new Route.AtEngine(), "/volumes/v", "v", new byte[0], null, sources);
+  }
+}
