@@ -14,7 +14,7 @@ import java.util.List;
  * @param candidates the volume that it names, or those of its group, by name
  */
 public record VolumeNeed(Mount mount, List<VolumeId> candidates) {
-  private static final String GROUP = "group:";
+  public static final String GROUP = "group:";
 
   public static List<VolumeNeed> of(ClusterState state, RetainedSpec spec) {
     return spec.taskTemplate().containerOrEmpty().mountsOrEmpty().stream()

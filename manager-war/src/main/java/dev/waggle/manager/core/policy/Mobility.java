@@ -23,6 +23,7 @@ import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
+import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.template.SpecTemplates;
@@ -68,6 +69,9 @@ public record Mobility(ClusterState state, Service service) {
     ContainerSpec container = task.containerOrEmpty();
     if (container.mountsOrEmpty().stream().anyMatch(LocalVolumes::isLocal)) {
       return Optional.of("it has a volume on its node's disk");
+    } else if (container.mountsOrEmpty().stream().anyMatch(Mount::isCluster)) {
+      // The new task starts first: it would wait, or take another volume of the group.
+      return Optional.of("it has a cluster volume");
     } else if (container.mountsOrEmpty().stream()
         .anyMatch(
             mount ->

@@ -19,7 +19,10 @@ public final class VolumeList {
     return state.volumes().stream()
         .filter(volume -> list.any("dangling", Set.of("0", "false")::contains))
         .filter(volume -> list.any("name", regex -> BoundedMatch.finds(regex, volume.name())))
-        .filter(volume -> list.any("driver", regex -> BoundedMatch.finds(regex, volume.plugin())))
+        .filter(
+            volume ->
+                list.any(
+                    "driver", name -> List.of(name, name + ":latest").contains(volume.plugin())))
         .filter(volume -> list.exactLabels("label", volume.bookkeeping().labels()))
         .toList();
   }

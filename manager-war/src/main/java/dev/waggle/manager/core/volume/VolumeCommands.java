@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.volume;
 
 import dev.waggle.manager.core.csi.VolumeKeeper;
+import dev.waggle.manager.core.csi.VolumeNeed;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Features;
@@ -52,7 +53,7 @@ public final class VolumeCommands {
                 .then(
                     secrets -> {
                       Optional<Rejection> refusal =
-                          refusal(draft.state(), sent.name())
+                          refusal(draft.state(), sent.name(), spec)
                               .or(() -> Features.require(draft, context, Feature.CLUSTER_VOLUMES));
                       if (refusal.isPresent()) {
                         return Verdict.refused(refusal.get());
@@ -90,7 +91,7 @@ public final class VolumeCommands {
                     }));
   }
 
-  private static Optional<Rejection> refusal(ClusterState state, String name) {
+  private static Optional<Rejection> refusal(ClusterState state, String name, VolumeSpec spec) {
     if (state.volumes().stream().anyMatch(other -> other.name().equalsIgnoreCase(name))) {
       return Optional.of(
           new Rejection.ByStore(
@@ -102,20 +103,22 @@ public final class VolumeCommands {
               Rejection.StoreCode.RESOURCE_EXHAUSTED,
               "a swarm can have " + MOST + " cluster volumes: remove one first"));
     }
-    // The plugin would answer the same name with the same storage.
+    // The plugin would answer the same name with the same storage. A mount by group tells no name.
+    List<String> sources = List.of(name, VolumeNeed.GROUP + spec.group().orElse(""));
     return state.tasks().stream()
         .filter(task -> task.volumes().isPresent() && !task.state().isTerminal())
+        .filter(task -> !task.volumeIds().stream().allMatch(state.volumes()::contains))
         .filter(
             task ->
                 task.volumes().orElseThrow().stream()
-                    .anyMatch(used -> used.source().equals(Optional.of(name))))
+                    .anyMatch(used -> sources.contains(used.source().orElse(""))))
         .findFirst()
         .map(
             task ->
                 Rejection.failedPrecondition(
                     "task "
                         + task.id()
-                        + " still uses a removed volume of this name: stop it first"));
+                        + " still uses a removed volume of this name or group: stop it first"));
   }
 
   /** Docker takes only ids, although its manual gives names. */

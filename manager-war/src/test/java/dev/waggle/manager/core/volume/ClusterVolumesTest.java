@@ -12,6 +12,7 @@ import dev.waggle.manager.core.csi.VolumeOutcomes;
 import dev.waggle.manager.core.csi.VolumeTroubles;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.policy.Mobility;
 import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.VolumeList;
@@ -168,6 +169,25 @@ class ClusterVolumesTest {
   }
 
   @Test
+  void a_forgotten_volume_cannot_come_back_under_a_task_of_its_group() {
+    create("data", "single", "none");
+    settle();
+    service("db", 1, "group:g");
+    settle();
+    create("spare", "single", "none");
+    run(VolumeCommands.forget("data"));
+    assertThatThrownBy(() -> create("data", "single", "none"))
+        .hasMessageContaining("still uses a removed volume");
+  }
+
+  @Test
+  void the_rebalancer_does_not_part_a_task_from_its_volume() {
+    service("db", 2, "group:g");
+    assertThat(Mobility.risk(world.state().serviceNamed("db").orElseThrow()))
+        .contains("it has a cluster volume");
+  }
+
+  @Test
   void bad_requests_and_older_managers_are_refused() {
     assertThatThrownBy(() -> create("a", "many", "none"))
         .hasMessageContaining("Scope must be one of single, multi");
@@ -184,6 +204,7 @@ class ClusterVolumesTest {
     create("data", "", "");
     assertThat(VolumeList.of(world.state(), Map.of("name", List.of("at"), "driver", List.of("p"))))
         .hasSize(1);
+    assertThat(VolumeList.of(world.state(), Map.of("driver", List.of("test")))).isEmpty();
     for (String key : List.of("name", "driver", "label", "dangling")) {
       assertThat(VolumeList.of(world.state(), Map.of(key, List.of("true")))).isEmpty();
     }
