@@ -82,6 +82,12 @@ public final class EnginePlugins {
     return Path.of(sockets.toString(), plugin.id(), api.socket());
   }
 
+  /** Whether it is sure, without asking the engine, that no plugin runs. */
+  public boolean noneRuns() {
+    String[] entries = sockets.toFile().list();
+    return entries != null && entries.length == 0;
+  }
+
   private InstalledPlugin inspect(String name) throws IOException {
     if (NAME.matcher(name).matches()) {
       HttpAnswer answer = ask(name);

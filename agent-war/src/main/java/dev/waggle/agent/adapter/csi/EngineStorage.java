@@ -21,8 +21,6 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +41,7 @@ public final class EngineStorage implements Storage {
   private final LocalHttp engine;
   private final EnginePlugins sockets;
   private final ObjectMapper json = new ObjectMapper();
+  private volatile boolean hadNone;
 
   public EngineStorage(Path engineSocket, EnginePlugins sockets) {
     this.engine = new LocalHttp(engineSocket);
@@ -51,14 +50,19 @@ public final class EngineStorage implements Storage {
 
   @Override
   public Optional<List<Plugin>> plugins() {
+    if (hadNone && sockets.noneRuns()) {
+      return Optional.of(List.of());
+    }
     try {
-      return Optional.of(
+      List<Plugin> all =
           get("/plugins")
               .valueStream()
               .filter(one -> one.path("Enabled").asBoolean())
               .map(EngineStorage::plugin)
               .filter(one -> !one.capabilities().isEmpty())
-              .toList());
+              .toList();
+      hadNone = all.isEmpty();
+      return Optional.of(all);
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -84,7 +88,7 @@ public final class EngineStorage implements Storage {
         new CsiChannel(
             sockets.socket(plugin.name(), VolumeOrder.NODE),
             System.nanoTime() + QUESTION.toNanos())) {
-      return Optional.of(CsiCalls.describe(channel, plugin.name()));
+      return Optional.of(limited(CsiCalls.describe(channel, plugin.name())));
     } catch (IOException | RuntimeException | Error e) {
       LOG.log(
           Level.WARNING,
@@ -103,7 +107,9 @@ public final class EngineStorage implements Storage {
     try {
       return carryOut(call, secrets);
     } catch (IOException | RuntimeException | Error e) {
-      return new Result(VolumeOutcome.failed(call.order(), masked(words(e), secrets.values())));
+      return new Result(
+          VolumeOutcome.failed(
+              call.order(), Passwords.masked(words(e), call.order(), secrets.values())));
     }
   }
 
@@ -135,12 +141,15 @@ public final class EngineStorage implements Storage {
     Optional<String> path =
         action == Action.MOUNT ? Optional.of(onHost(order.volume())) : Optional.empty();
     try (CsiChannel channel = new CsiChannel(socket, deadline)) {
-      VolumeOutcome outcome = new CsiCalls(channel, order, secrets).carryOut();
-      if (EngineJson.log().toJsonBytes(outcome).length > OUTCOME_BYTES) {
-        throw new CsiFailure("the plugin's answer is larger than " + OUTCOME_BYTES + " bytes");
-      }
-      return new Result(outcome, path);
+      return new Result(limited(new CsiCalls(channel, order, secrets).carryOut()), path);
     }
+  }
+
+  private static <T> T limited(T answer) {
+    if (EngineJson.log().toJsonBytes(answer).length > OUTCOME_BYTES) {
+      throw new CsiFailure("the plugin's answer is larger than " + OUTCOME_BYTES + " bytes");
+    }
+    return answer;
   }
 
   /** An unmount succeeds under a running container, such as one that was restarted by hand. */
@@ -190,20 +199,5 @@ public final class EngineStorage implements Storage {
     return failure instanceof IOException || failure instanceof CsiFailure
         ? String.valueOf(failure.getMessage())
         : "internal error on this node: " + failure;
-  }
-
-  /** A plugin may quote its request. Line by line, because it may have escaped the line ends. */
-  private static String masked(String text, Collection<String> secrets) {
-    String rest = text;
-    for (String line :
-        secrets.stream()
-            .flatMap(String::lines)
-            .map(String::strip)
-            .filter(one -> !one.isEmpty())
-            .sorted(Comparator.comparing(String::length).reversed())
-            .toList()) {
-      rest = rest.replace(line, "*");
-    }
-    return rest;
   }
 }

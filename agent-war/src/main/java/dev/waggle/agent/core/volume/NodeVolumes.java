@@ -18,6 +18,7 @@ import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,16 +39,21 @@ public final class NodeVolumes {
   /** So many calls begin within a second. Those that hang take nobody's place. */
   private static final int AT_ONCE = 16;
 
+  /** A task that waits longer is mounted again for its start: the plugin may have restarted. */
+  private static final long FRESH_MILLIS = 10_000;
+
   private static final long LONGEST_PAUSE_MILLIS = 30_000;
   private static final long LEASE_MILLIS = VolumeOrder.LEASE.toMillis();
   private final SortedMap<VolumeId, Subject> notes = new TreeMap<>();
   private final Map<String, Attempt> attempts = new HashMap<>();
   private final Map<VolumeId, Long> busySince = new HashMap<>();
   private final Map<Use, String> paths = new HashMap<>();
+  private final Map<Use, Long> mountedAt = new HashMap<>();
+  private final Set<Use> stale = new HashSet<>();
   private Set<VolumeId> saved;
   private List<VolumeOrder> orders = List.of();
   private Map<String, Payload> secrets = Map.of();
-  private boolean knowsOrders;
+  private List<VolumeOrder> strays = List.of();
   private boolean ofThisSession;
   private long heardMillis;
   private long trustsFromMillis;
@@ -96,14 +102,14 @@ public final class NodeVolumes {
   private void take(List<VolumeOrder> all, Map<String, Payload> theirSecrets) {
     orders = all;
     secrets = theirSecrets;
-    knowsOrders = true;
     all.stream()
         .filter(order -> order.action() == Action.MOUNT)
         .forEach(order -> notes.put(order.volume().id(), order.volume().bare()));
+    strays = findStrays().toList();
     attempts
         .keySet()
         .retainAll(
-            Stream.concat(all.stream(), strays())
+            Stream.concat(all.stream(), strays.stream())
                 .map(VolumeOrder::ticket)
                 .collect(Collectors.toSet()));
   }
@@ -130,11 +136,7 @@ public final class NodeVolumes {
    * The calls to begin now; {@link #finished} is to follow for each. Ask at least once a second.
    */
   public List<VolumeCall> next(Map<TaskId, LocalTask> tasks, boolean hasSession, long now) {
-    paths
-        .keySet()
-        .removeIf(
-            use ->
-                Optional.ofNullable(tasks.get(use.task())).filter(NodeVolumes::isComing).isEmpty());
+    expirePaths(tasks, now);
     Map<VolumeId, List<LocalTask>> users = new HashMap<>();
     tasks.values().stream()
         .filter(task -> !task.state().isTerminal())
@@ -147,7 +149,8 @@ public final class NodeVolumes {
     long room = AT_ONCE - busySince.values().stream().filter(since -> now - since < 1_000).count();
     List<VolumeCall> calls = new ArrayList<>();
     for (VolumeOrder order :
-        Stream.concat(hasSession && ofThisSession ? orders.stream() : Stream.empty(), strays())
+        Stream.concat(
+                hasSession && ofThisSession ? orders.stream() : Stream.empty(), strays.stream())
             .sorted(Comparator.comparingLong(this::dueMillis))
             .toList()) {
       VolumeId id = order.volume().id();
@@ -168,12 +171,31 @@ public final class NodeVolumes {
     return calls;
   }
 
+  private void expirePaths(Map<TaskId, LocalTask> tasks, long now) {
+    mountedAt.forEach(
+        (use, since) -> {
+          LocalTask task = tasks.get(use.task());
+          if (task == null
+              || !isComing(task)
+              || task.state() == TaskState.STARTING && stale.contains(use)) {
+            paths.remove(use);
+          } else if (task.state().isBefore(TaskState.STARTING) && now - since > FRESH_MILLIS) {
+            stale.add(use);
+          }
+        });
+    mountedAt.keySet().retainAll(paths.keySet());
+    stale.retainAll(paths.keySet());
+  }
+
   private boolean mayBegin(VolumeOrder order, List<LocalTask> users, long now) {
     return switch (order.action()) {
       case CREATE, ATTACH, DETACH, DELETE ->
           now >= trustsFromMillis && now - heardMillis <= LEASE_MILLIS;
       case AWAIT -> false;
-      case MOUNT -> saved.contains(order.volume().id()) && !waiting(order, users).isEmpty();
+      case MOUNT ->
+          saved.contains(order.volume().id())
+              && !waiting(order, users).isEmpty()
+              && predecessor(order.volume()).isEmpty();
       case CONFIRM -> users.stream().noneMatch(task -> task.withdrawn() || isHolder(order, task));
       case UNMOUNT -> users.isEmpty();
     };
@@ -214,14 +236,14 @@ public final class NodeVolumes {
   }
 
   /** What was mounted for a volume that the swarm has forgotten. */
-  private Stream<VolumeOrder> strays() {
+  private Stream<VolumeOrder> findStrays() {
     Set<VolumeId> named =
         orders.stream()
             .filter(order -> !order.action().isOfController())
             .map(order -> order.volume().id())
             .collect(Collectors.toSet());
     return notes.values().stream()
-        .filter(note -> knowsOrders && !named.contains(note.id()))
+        .filter(note -> !named.contains(note.id()))
         .map(
             note ->
                 new VolumeOrder(
@@ -232,6 +254,20 @@ public final class NodeVolumes {
                     Map.of(),
                     Optional.empty(),
                     Optional.empty()));
+  }
+
+  /** A forgotten volume with the same storage. Unstaging it later would hit the new one's tasks. */
+  private Optional<VolumeOrder> predecessor(Subject volume) {
+    return strays.stream()
+        .filter(
+            stray ->
+                stray.volume().plugin().equals(volume.plugin())
+                    && stray.volume().storageId().equals(volume.storageId()))
+        .findFirst();
+  }
+
+  private Optional<String> failure(VolumeOrder order) {
+    return last(order).flatMap(attempt -> attempt.outcome().failure());
   }
 
   private Map<String, Payload> secretsOf(VolumeOrder order) {
@@ -264,6 +300,7 @@ public final class NodeVolumes {
     } else if (order.action() == Action.MOUNT) {
       attempts.remove(order.ticket());
       call.tasks().forEach(task -> paths.put(new Use(task, id), result.path().orElseThrow()));
+      call.tasks().forEach(task -> mountedAt.put(new Use(task, id), now));
     } else {
       attempts.put(order.ticket(), new Attempt(result.outcome(), 0, Long.MAX_VALUE));
       if (order.action() == Action.UNMOUNT) {
@@ -297,12 +334,17 @@ public final class NodeVolumes {
         Optional<String> why =
             order.action() == Action.AWAIT
                 ? order.failure()
-                : last(order).flatMap(attempt -> attempt.outcome().failure());
+                : predecessor(order.volume())
+                    .map(
+                        stray ->
+                            "a removed volume with its storage must be unmounted first"
+                                + failure(stray).map(": "::concat).orElse(""))
+                    .or(() -> failure(order));
         waits.put(
             order.volume().id(),
             "waiting for volume " + order.volume().name() + why.map(": "::concat).orElse(""));
       }
     }
-    return new TaskMounts(Map.copyOf(paths), waits);
+    return new TaskMounts(Map.copyOf(paths), Set.copyOf(stale), waits);
   }
 }

@@ -12,15 +12,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The cluster volumes of the tasks that have not started yet.
  *
  * @param paths on the host, of those that were mounted for the task
+ * @param stale mounted too long ago to start on
  * @param waits what a task says that still lacks the volume
  */
-public record TaskMounts(Map<Use, String> paths, Map<VolumeId, String> waits) {
-  public static final TaskMounts NONE = new TaskMounts(Map.of(), Map.of());
+public record TaskMounts(Map<Use, String> paths, Set<Use> stale, Map<VolumeId, String> waits) {
+  public static final TaskMounts NONE = new TaskMounts(Map.of(), Set.of(), Map.of());
 
   /** A volume of a task. */
   public record Use(TaskId task, VolumeId volume) {}
@@ -32,7 +34,10 @@ public record TaskMounts(Map<Use, String> paths, Map<VolumeId, String> waits) {
       return Optional.empty();
     }
     return task.task().volumeIds().stream()
-        .filter(id -> !paths.containsKey(new Use(task.id(), id)))
+        .filter(
+            id ->
+                !paths.containsKey(new Use(task.id(), id))
+                    || action instanceof TaskAction.Start && stale.contains(new Use(task.id(), id)))
         .findFirst()
         .map(id -> waits.getOrDefault(id, "waiting for volume " + id));
   }

@@ -4,6 +4,7 @@ import static dev.waggle.agent.adapter.csi.Proto.EMPTY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.waggle.agent.core.volume.Storage;
 import dev.waggle.agent.core.volume.VolumeCall;
 import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.dispatch.volume.VolumeOrder.Action;
@@ -73,13 +74,15 @@ class EngineStorageTest {
   private String spec = RECORDED;
   private Map<String, Payload> secrets =
       Map.of("key", Payload.of("hush".getBytes(StandardCharsets.UTF_8)));
+  private volatile Proto info = EMPTY;
+  private Path socket;
   private Server server;
   @AutoClose private FakeNode engine;
   private EngineStorage storage;
 
   @BeforeEach
   void serve(@TempDir Path directory) throws IOException {
-    Path socket = directory.resolve("e");
+    socket = directory.resolve("e");
     engine =
         new FakeNode(
             socket, request -> "HTTP/1.1 200 OK\r\n\r\n" + ofEngine.get(request.split(" ", 3)[1]));
@@ -117,7 +120,9 @@ class EngineStorageTest {
     to.onNext(
         (method.endsWith("Capabilities")
                 ? capabilities
-                : method.endsWith("CreateVolume") ? EMPTY.with(1, created) : EMPTY)
+                : method.endsWith("CreateVolume")
+                    ? EMPTY.with(1, created)
+                    : method.endsWith("NodeGetInfo") ? info : EMPTY)
             .fields()
             .toByteString());
     to.onCompleted();
@@ -183,6 +188,36 @@ class EngineStorageTest {
     secrets = Map.of();
     assertThat(failure(Action.DELETE)).contains("secret token not found");
     assertThat(requests).isEmpty();
+  }
+
+  @Test
+  void an_error_quotes_no_password_of_a_mount_flag_and_no_escaped_secret() {
+    spec = "{\"AccessMode\":{\"MountVolume\":{\"MountFlags\":[\"vers=3,password=sesame\"]}}}";
+    secrets = Map.of("key", Payload.of("hu\"sh".getBytes(StandardCharsets.UTF_8)));
+    status = Status.INTERNAL.withDescription("mount -o vers=3,password=sesame hu\\\"sh");
+    assertThat(failure(Action.MOUNT)).endsWith("mount -o vers=3,password=* *");
+  }
+
+  @Test
+  void an_engine_that_runs_no_plugin_is_asked_once(@TempDir Path sockets) throws IOException {
+    storage = new EngineStorage(socket, new EnginePlugins(socket, sockets));
+    ofEngine.put("/plugins", "[]");
+    assertThat(storage.plugins()).contains(List.of());
+    ofEngine.put("/plugins", "[" + PLUGIN + "]");
+    assertThat(storage.plugins()).contains(List.of());
+    Path own = Files.createDirectory(sockets.resolve("p"));
+    assertThat(storage.plugins().orElseThrow()).hasSize(1);
+    Files.delete(own); // as while the plugin restarts
+    assertThat(storage.plugins().orElseThrow()).hasSize(1);
+  }
+
+  @Test
+  void a_huge_description_does_not_become_part_of_the_node() {
+    Storage.Plugin plugin = new Storage.Plugin("p", "dir:latest", List.of());
+    info = EMPTY.with(1, "n");
+    assertThat(storage.describe(plugin)).isPresent();
+    info = EMPTY.with(1, "n".repeat(9_000));
+    assertThat(storage.describe(plugin).isPresent()).isFalse();
   }
 
   private List<String> sent() {

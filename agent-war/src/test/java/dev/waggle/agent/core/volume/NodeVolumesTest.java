@@ -99,6 +99,47 @@ class NodeVolumesTest {
     assertThat(calls(0)).containsExactly(Action.ATTACH);
   }
 
+  @Test
+  void a_task_that_has_waited_gets_a_fresh_mount_before_it_starts() {
+    task(1, TaskState.PREPARING);
+    order(2, Action.MOUNT);
+    volumes.saved();
+    assertThat(calls(0)).containsExactly(Action.MOUNT);
+    assertThat(calls(60_000)).isEmpty();
+    AssignedTask task = task(1, TaskState.STARTING);
+    assertThat(volumes.mounts().obstacle(task, new TaskAction.Start())).isPresent();
+    assertThat(calls(60_000)).containsExactly(Action.MOUNT);
+    assertThat(calls(120_000)).isEmpty();
+    assertThat(volumes.mounts().obstacle(task, new TaskAction.Start())).isEmpty();
+  }
+
+  @Test
+  void a_forgotten_volume_is_unmounted_before_its_storage_is_mounted_again() {
+    volumes =
+        new NodeVolumes(
+            List.of(
+                new VolumeOrder.Subject(
+                    new VolumeId("o".repeat(25)),
+                    "data",
+                    "p",
+                    Optional.empty(),
+                    Map.of(),
+                    Map.of(),
+                    "id",
+                    Map.of())));
+    AssignedTask task = task(1, TaskState.PREPARING);
+    order(2, Action.MOUNT);
+    volumes.saved();
+    List<VolumeCall> first = volumes.next(tasks, true, 0);
+    assertThat(first).map(call -> call.order().action()).containsExactly(Action.UNMOUNT);
+    volumes.finished(
+        first.get(0), new VolumeCall.Result(VolumeOutcome.failed(first.get(0).order(), "busy")), 0);
+    assertThat(volumes.mounts().obstacle(task, new TaskAction.Start()).orElseThrow())
+        .endsWith("must be unmounted first: busy");
+    assertThat(calls(1_000)).containsExactly(Action.UNMOUNT);
+    assertThat(calls(1_000)).containsExactly(Action.MOUNT);
+  }
+
   private void order(long term, Action... actions) {
     volumes.told(
         new ManagerMessage.Volumes(

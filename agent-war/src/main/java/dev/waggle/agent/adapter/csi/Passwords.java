@@ -1,0 +1,61 @@
+package dev.waggle.agent.adapter.csi;
+
+import dev.waggle.dispatch.volume.VolumeOrder;
+import dev.waggle.model.spec.volume.MountVolume;
+import dev.waggle.model.spec.volume.VolumeAccessMode;
+import dev.waggle.model.spec.volume.VolumeSpec;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A plugin's error may quote its request, and viewers read it in tasks and in the history. */
+final class Passwords {
+  private static final Pattern KEY = Pattern.compile("(?i)pass|secret|token|key|credential");
+
+  private Passwords() {}
+
+  /** Line by line, because the plugin may have escaped the line ends. */
+  static String masked(String text, VolumeOrder order, Collection<String> secrets) {
+    String rest = text;
+    for (String line :
+        Stream.concat(secrets.stream(), inOptions(order))
+            .flatMap(String::lines)
+            .map(String::strip)
+            .filter(one -> !one.isEmpty())
+            .flatMap(one -> Stream.of(one, one.replace("\\", "\\\\").replace("\"", "\\\"")))
+            .sorted(Comparator.comparing(String::length).reversed())
+            .toList()) {
+      rest = rest.replace(line, "*");
+    }
+    return rest;
+  }
+
+  private static Stream<String> inOptions(VolumeOrder order) {
+    VolumeOrder.Subject volume = order.volume();
+    List<String> flags =
+        volume
+            .spec()
+            .flatMap(VolumeSpec::accessMode)
+            .flatMap(VolumeAccessMode::mountVolume)
+            .flatMap(MountVolume::mountFlags)
+            .orElse(List.of());
+    return Stream.concat(
+        flags.stream().flatMap(Passwords::inFlags),
+        Stream.of(volume.parameters(), volume.context(), order.publishContext())
+            .flatMap(map -> map.entrySet().stream())
+            .flatMap(
+                one ->
+                    KEY.matcher(one.getKey()).find()
+                        ? Stream.of(one.getValue())
+                        : inFlags(one.getValue())));
+  }
+
+  private static Stream<String> inFlags(String flags) {
+    return Stream.of(flags.split(","))
+        .map(flag -> flag.split("=", 2))
+        .filter(pair -> pair.length == 2 && KEY.matcher(pair[0]).find())
+        .map(pair -> pair[1]);
+  }
+}
