@@ -20,11 +20,9 @@ import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
-import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
-import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
@@ -54,18 +52,16 @@ public final class CaOrder {
    * @throws GeneralSecurityException if the request is unusable
    */
   public static CaOrder node(String request, Identity who) throws GeneralSecurityException {
+    requirePlain(request);
+    return node(request, who, List.of());
+  }
+
+  private static void requirePlain(String request) throws GeneralSecurityException {
     PKCS10CertificationRequest parsed = Pem.request(request);
-    // The CA may copy them, and a node must not choose its names or rights.
+    // The CA may copy them, and a node or client must not choose its names or rights.
     require(
         parsed.getSubject().getRDNs().length == 0 && parsed.getAttributes().length == 0,
         "it must have no subject and no extensions");
-    // One that the CA refuses would make it seem away.
-    require(
-        parsed
-            .getSignatureAlgorithm()
-            .equals(new AlgorithmIdentifier(X9ObjectIdentifiers.ecdsa_with_SHA256)),
-        "it must be signed with SHA-256");
-    return node(request, who, List.of());
   }
 
   /** For a key that the caller has generated, and so a request that needs no check. */
@@ -106,6 +102,7 @@ public final class CaOrder {
    */
   public static CaOrder client(String request, PublicKey key, String name, ClusterId cluster)
       throws GeneralSecurityException {
+    requirePlain(request);
     // With a host in it, no program takes the client's name for a server's.
     CaOrder order =
         leaf(

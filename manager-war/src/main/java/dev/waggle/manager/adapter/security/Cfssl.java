@@ -36,6 +36,15 @@ final class Cfssl {
 
   private record Fault(String message) {}
 
+  /** The CA has read the request and said no. */
+  static final class Refusal extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    Refusal(String why) {
+      super("it refuses: " + why);
+    }
+  }
+
   /**
    * @param own shown to a CA that asks for a certificate
    */
@@ -61,8 +70,9 @@ final class Cfssl {
       if (got.isSuccess() && answer.success() && answer.result().isPresent()) {
         return answer.result().get().certificate();
       }
-      throw new IOException(
-          answer.errors().isEmpty() ? nonsense : "it refuses: " + answer.errors().get(0).message());
+      throw answer.errors().isEmpty()
+          ? new IOException(nonsense)
+          : new Refusal(answer.errors().get(0).message());
     } catch (MalformedJsonException e) {
       throw new IOException(nonsense, e);
     }
@@ -71,9 +81,8 @@ final class Cfssl {
   /** Whether it is there. This signs nothing: CFSSL answers 405. */
   boolean answers(ExternalRoot root, String url) {
     try {
-      return send(root, url, HttpRequest.newBuilder()).status() < 502;
-    } // from there on, a proxy's
-    catch (IOException e) {
+      return send(root, url, HttpRequest.newBuilder()).status() < 502; // else a proxy's
+    } catch (IOException e) {
       return false;
     }
   }

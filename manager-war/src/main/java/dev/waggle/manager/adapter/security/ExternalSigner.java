@@ -62,7 +62,7 @@ public final class ExternalSigner {
   }
 
   /** The same for nodes, which are many and retry. While all CAs fail, only one of them waits. */
-  public String signForNode(ExternalRoot root, CaOrder order) {
+  public String signForNode(ExternalRoot root, CaOrder order, ClusterId cluster) {
     boolean away = isAway(root);
     int needed = away ? TURNS : 1;
     try {
@@ -75,7 +75,7 @@ public final class ExternalSigner {
       throw unavailable("the request was cancelled");
     }
     try {
-      return first(root, url -> askAndNote(root, url, order));
+      return first(root, url -> askForNode(root, url, order, cluster));
     } finally {
       turns.release(needed);
     }
@@ -86,11 +86,7 @@ public final class ExternalSigner {
     faults.keySet().retainAll(root.urls());
     for (String url : root.urls()) {
       if (faults.containsKey(url) || !cfssl.answers(root, url)) {
-        try {
-          askAndNote(root, url, CaOrder.trial(cluster));
-        } catch (IOException e) {
-          LOG.log(Level.DEBUG, "an external CA has failed its probe", e);
-        }
+        tryOut(root, url, cluster);
       }
     }
   }
@@ -126,19 +122,42 @@ public final class ExternalSigner {
             : String.join("; ", reasons));
   }
 
-  private String askAndNote(ExternalRoot root, String url, CaOrder order) throws IOException {
+  private String askForNode(ExternalRoot root, String url, CaOrder order, ClusterId cluster)
+      throws IOException {
     try {
       String signed = ask(root, url, order);
-      if (faults.remove(url) != null) {
-        LOG.log(Level.INFO, name(url) + " signs again");
-      }
+      works(url);
       return signed;
     } catch (IOException e) {
-      String why = String.valueOf(e.getMessage());
-      if (!Thread.currentThread().isInterrupted() && faults.put(url, why) == null) {
-        LOG.log(Level.WARNING, why);
+      if (e.getCause() instanceof Cfssl.Refusal) {
+        // The request may be at fault, and one node must not make the CA seem away to all.
+        tryOut(root, url, cluster);
+      } else {
+        fails(url, e);
       }
       throw e;
+    }
+  }
+
+  private void tryOut(ExternalRoot root, String url, ClusterId cluster) {
+    try {
+      ask(root, url, CaOrder.trial(cluster));
+      works(url);
+    } catch (IOException e) {
+      fails(url, e);
+    }
+  }
+
+  private void works(String url) {
+    if (faults.remove(url) != null) {
+      LOG.log(Level.INFO, name(url) + " signs again");
+    }
+  }
+
+  private void fails(String url, IOException failure) {
+    String why = String.valueOf(failure.getMessage());
+    if (!Thread.currentThread().isInterrupted() && faults.put(url, why) == null) {
+      LOG.log(Level.WARNING, why);
     }
   }
 

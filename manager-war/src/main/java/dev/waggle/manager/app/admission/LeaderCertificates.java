@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Signs the nodes' certificates, on the leader, and keeps in the state which they have. */
 final class LeaderCertificates {
@@ -54,7 +53,7 @@ final class LeaderCertificates {
     Optional<ExternalRoot> root = ExternalRoot.ofNodes(cluster);
     try {
       if (root.isPresent()) {
-        return external.signer().signForNode(root.get(), CaOrder.node(request, who));
+        return external.signer().signForNode(root.get(), CaOrder.node(request, who), cluster.id());
       }
       return CertificateAuthority.of(
               cluster.bookkeeping().signerCertPem(), cluster.bookkeeping().signerKeyPem(), clock)
@@ -131,14 +130,11 @@ final class LeaderCertificates {
   void noteEnds(Function<Node, IssuedCertificates> issued) {
     ClusterState state = current.stale();
     Instant now = clock.instant();
-    // A node that cannot be renewed is not late: its days count from the CA's return.
-    boolean away = external.isAway();
     Set<NodeId> ended =
-        state.nodes().stream()
-            .filter(node -> !away || LateRenewal.isOver(state, node))
-            .filter(node -> issued.apply(node).end().filter(now::isAfter).isPresent())
-            .map(Node::id)
-            .collect(Collectors.toSet());
+        LateRenewal.late(
+            state,
+            node -> issued.apply(node).end().filter(now::isAfter).isPresent(),
+            external.isAway());
     if (!LateRenewal.isNoted(state, ended)) {
       current.submit(LateRenewal.note(ended));
     }

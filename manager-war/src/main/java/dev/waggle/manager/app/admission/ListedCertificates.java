@@ -5,6 +5,7 @@ import dev.waggle.manager.adapter.gate.access.Certificates.Listing;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;
+import dev.waggle.manager.core.cluster.LateRenewal;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
@@ -76,17 +77,25 @@ public final class ListedCertificates {
    * be wrong: as long as that lasts the state decides alone, for a leader that refused all nodes
    * would take them for dead.
    *
-   * @param datesCount whether this manager's own certificate is valid by the same clock, and nodes
-   *     can renew
+   * @param ownIsValid whether this manager's own certificate is, by the same clock
    */
-  public Certificates.Worth worth(X509Certificate shown, Instant now, BooleanSupplier datesCount) {
+  public Certificates.Worth worth(X509Certificate shown, Instant now, BooleanSupplier ownIsValid) {
     if (NodeCertificate.isValidAt(shown, now)) {
       return Certificates.Worth.VALID;
     }
     Certificates.Worth worth = worth(shown);
-    return worth == Certificates.Worth.ENDED && !datesCount.getAsBoolean()
+    return worth == Certificates.Worth.ENDED && !ownIsValid.getAsBoolean()
         ? Certificates.Worth.VALID
         : worth;
+  }
+
+  /** While the external CA is away, a certificate that it would have renewed still counts. */
+  public Certificates.Worth worthWithoutCa(X509Certificate shown, Instant now) {
+    ClusterState state = told;
+    return worth(
+        shown,
+        now,
+        () -> node(state, shown).filter(node -> LateRenewal.isOver(state, node)).isPresent());
   }
 
   /** What an expired certificate is worth: a renewal, if it was one of its node's last. */

@@ -14,13 +14,9 @@ record ShownCertificates(NodeRuntime runtime) implements Certificates {
   @Override
   public Worth of(X509Certificate shown) {
     Instant now = runtime.clock().instant();
-    // While nobody can renew, a listed key counts whatever its dates.
-    return runtime
-        .listed()
-        .worth(
-            shown,
-            now,
-            () -> runtime.certificate().isValidAt(now) && !runtime.externalCa().isAway());
+    return !NodeCertificate.isValidAt(shown, now) && runtime.externalCa().isAway()
+        ? runtime.listed().worthWithoutCa(shown, now)
+        : runtime.listed().worth(shown, now, () -> runtime.certificate().isValidAt(now));
   }
 
   @Override

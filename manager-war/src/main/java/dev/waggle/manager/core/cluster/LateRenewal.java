@@ -8,6 +8,8 @@ import dev.waggle.model.object.Node;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * How long a node may come for its next certificate after the present one has ended: until the
@@ -28,6 +30,18 @@ public final class LateRenewal {
     return node.bookkeeping().raftId().isEmpty()
         && ended.isPresent()
         && state.clusterMillis() - ended.getAsLong() > LIMIT.toMillis();
+  }
+
+  /**
+   * The nodes whose days count. While the CA is away none can renew, so they count from its return.
+   * A node that was too late before stays so.
+   */
+  public static Set<NodeId> late(ClusterState state, Predicate<Node> hasEnded, boolean caAway) {
+    return state.nodes().stream()
+        .filter(node -> !caAway || isOver(state, node))
+        .filter(hasEnded)
+        .map(Node::id)
+        .collect(Collectors.toSet());
   }
 
   /** Whether it is written down of just these nodes that their certificates have ended. */

@@ -13,7 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
+import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.Extensions;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -35,7 +39,7 @@ class ExternalSignerTest {
   }
 
   private String sign(ExternalRoot root) throws GeneralSecurityException {
-    return signer.signForNode(root, CaOrder.node(key.request(), WHO));
+    return signer.signForNode(root, CaOrder.node(key.request(), WHO), Swarm.CLUSTER);
   }
 
   private void refused(String why, FakeCfssl.Twist twist) {
@@ -131,5 +135,37 @@ class ExternalSignerTest {
                 .validity("")
                 .untilRenewal(Swarm.NOW, 0))
         .hasMinutes(55);
+  }
+
+  @Test
+  void one_request_that_the_ca_refuses_does_not_make_it_away() {
+    String refusal = "{\"errors\":[{\"message\":\"unreadable\"}]}";
+    refused(
+        "unreadable",
+        draft -> draft.instead = draft.subject.contains(WHO.nodeId().value()) ? refusal : "");
+    assertThat(signer.isAway(ca.root())).isFalse();
+
+    refused("unreadable", draft -> draft.instead = refusal);
+    assertThat(signer.isAway(ca.root())).isTrue();
+  }
+
+  @Test
+  void neither_a_client_nor_a_node_can_pass_extensions_to_the_ca() throws Exception {
+    KeyPair pair = NodeKey.newPair();
+    Extension names =
+        Extension.create(
+            Extension.subjectAlternativeName,
+            false,
+            new GeneralNames(ClusterPortTls.name("localhost")));
+    String request =
+        Pem.request(
+            new JcaPKCS10CertificationRequestBuilder(new X500Name(""), pair.getPublic())
+                .addAttribute(
+                    PKCSObjectIdentifiers.pkcs_9_at_extensionRequest, new Extensions(names))
+                .build(Keys.signer(pair.getPrivate())));
+
+    assertThatThrownBy(() -> CaOrder.node(request, WHO)).hasMessageContaining("no extensions");
+    assertThatThrownBy(() -> CaOrder.client(request, pair.getPublic(), "ci", Swarm.CLUSTER))
+        .hasMessageContaining("no extensions");
   }
 }

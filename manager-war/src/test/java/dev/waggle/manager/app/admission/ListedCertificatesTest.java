@@ -14,6 +14,7 @@ import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.cluster.LateRenewal;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ClusterId;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -199,5 +201,19 @@ class ListedCertificatesTest {
     unsubscribe.run();
     known.told(state);
     assertThat(calls).hasValue(2);
+  }
+
+  @Test
+  void a_ca_that_is_away_lets_in_no_node_that_is_too_late_or_removed() throws Exception {
+    X509Certificate shown = issued(nodeId("w1"));
+    Instant later = now.plus(Duration.ofDays(31));
+    write(draft -> LateRenewal.note(Set.of(nodeId("w1"))).decide(draft, at(1)).orThrow());
+    assertThat(known.worthWithoutCa(shown, later)).isEqualTo(Worth.VALID);
+
+    known.told(Clusters.committed(new Draft(state), at(Duration.ofDays(31).toMillis())));
+    assertThat(known.worthWithoutCa(shown, later)).isEqualTo(Worth.ENDED);
+
+    known.told(clusterWith(aManager()));
+    assertThat(known.worthWithoutCa(shown, later)).isEqualTo(Worth.FORGOTTEN);
   }
 }

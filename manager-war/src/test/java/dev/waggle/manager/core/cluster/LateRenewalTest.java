@@ -86,4 +86,18 @@ class LateRenewalTest {
     done(51 * DAY, LateRenewal.note(Set.of()));
     assertThat(isOver(nodeId("n2"))).isFalse();
   }
+
+  @Test
+  void the_days_count_from_the_return_of_the_ca_but_not_for_a_node_that_was_too_late() {
+    done(DAY, LateRenewal.note(Set.of(LATE)));
+    done(32 * DAY, LateRenewal.note(LateRenewal.late(state, any -> true, false)));
+    done(33 * DAY, LateRenewal.note(LateRenewal.late(state, any -> true, true)));
+    done(99 * DAY, LateRenewal.note(LateRenewal.late(state, any -> true, false)));
+    assertThat(isOver(LATE)).isTrue();
+
+    done(128 * DAY, ClusterCommands.renewed(LATE, "pem", Optional.empty()));
+    assertThat(isOver(nodeId("n2"))).isFalse();
+    done(130 * DAY, ClusterCommands.renewed(LATE, "next", Optional.empty()));
+    assertThat(isOver(nodeId("n2"))).isTrue();
+  }
 }
