@@ -122,6 +122,7 @@ public final class NetworkedSwarm {
     public boolean runs = true;
     public boolean kernelAnswers = true;
     public boolean locked;
+    public boolean refusesLeader;
     public Optional<Duration> patience = Optional.empty();
     public int keepAlives;
     public Optional<String> notReady = Optional.empty();
@@ -483,6 +484,7 @@ public final class NetworkedSwarm {
         PlayedAgent agent = agent(probe.address().replace(":3", ""));
         ProbeResult found =
             new ProbeResult(probe.node(), SELF, agent.kernelAnswers, context.clusterMillis());
+        found = agent.refusesLeader ? found.ofExpiredLeader() : found;
         leader.probed(agent.locked ? found.locked("") : found);
       }
       if (!proposed.isEmpty() && entriesLeft-- > 0) {

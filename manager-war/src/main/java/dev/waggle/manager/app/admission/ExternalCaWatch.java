@@ -2,10 +2,12 @@ package dev.waggle.manager.app.admission;
 
 import dev.waggle.manager.adapter.security.ExternalRoot;
 import dev.waggle.manager.adapter.security.ExternalSigner;
+import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.core.monitor.Metric;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.node.Threads;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,6 +15,7 @@ import java.util.function.Supplier;
 /** Tells whether the swarm's external CAs work for this manager, before a node needs them. */
 public final class ExternalCaWatch {
   private static final Duration PERIOD = Duration.ofSeconds(30);
+  private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(5);
 
   private final Supplier<Optional<Cluster>> cluster;
   private final ExternalSigner signer;
@@ -50,6 +53,11 @@ public final class ExternalCaWatch {
   /** Whether no node can get a certificate now. */
   public boolean isAway() {
     return root().filter(signer::isAway).isPresent();
+  }
+
+  /** Whether agents may refuse this manager's certificate until an external CA renews it. */
+  public boolean hasLetExpire(NodeCertificate own, Instant now) {
+    return root().isPresent() && !own.isValidAt(isAway() ? now.plus(CLOCKS_DIFFER) : now);
   }
 
   /** For {@code docker info}, and so for the doctor. */

@@ -61,7 +61,14 @@ record LogWatcher(
 
   @Override
   public void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result) {
-    runtime.identity().ifPresent(self -> probe(self, requests, result));
+    boolean expired =
+        !requests.isEmpty()
+            && runtime
+                .shown()
+                .filter(own -> runtime.externalCa().hasLetExpire(own, runtime.clock().instant()))
+                .isPresent();
+    Consumer<ProbeResult> told = expired ? found -> result.accept(found.ofExpiredLeader()) : result;
+    runtime.identity().ifPresent(self -> probe(self, requests, told));
   }
 
   private void probe(NodeIdentity self, List<ProbeRequest> requests, Consumer<ProbeResult> result) {

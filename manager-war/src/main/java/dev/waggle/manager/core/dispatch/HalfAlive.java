@@ -129,7 +129,9 @@ final class HalfAlive implements Impairments.Presence {
   private void bound(NodeId node, Impairments.Missed missed) {
     // A node with a session can miss a change, too. That time does not count against it.
     long since = Math.max(missed.sinceMillis(), liveness.silentSince(node).orElse(nowMillis));
-    if (!sessions.has(node) && nowMillis - since >= liveness.timeouts().stoppedMillis()) {
+    if (!sessions.has(node)
+        && !liveness.awaitsCa(nowMillis)
+        && nowMillis - since >= liveness.timeouts().stoppedMillis()) {
       lost.put(node, "the node stayed away, and " + missed.text() + ": start or unlock it");
     }
   }
@@ -137,7 +139,7 @@ final class HalfAlive implements Impairments.Presence {
   /** What the tasks of the node cannot reach, and how that ends. */
   Optional<String> remark(NodeId node) {
     String end =
-        sessions.has(node)
+        sessions.has(node) || liveness.awaitsCa(nowMillis)
             ? ""
             : "; they are replaced after "
                 + liveness.timeouts().stoppedMillis() / 1_000

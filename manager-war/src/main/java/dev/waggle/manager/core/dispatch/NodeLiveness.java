@@ -33,6 +33,8 @@ import java.util.TreeSet;
  *   <li>late → Down: a worker has not rejoined a restored swarm within ten times grace; probes do
  *       not shorten that
  *   <li>late → late: a manager says that it is locked, which begins its grace anew
+ *   <li>late → late: agents refuse the leader's expired certificate. Until ten times grace after
+ *       that, only a machine that is off is Down
  *   <li>late → heard: a heartbeat
  * </ul>
  *
@@ -58,6 +60,7 @@ final class NodeLiveness {
   private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
   private OptionalLong expectedMillis = OptionalLong.empty();
   private Set<NodeId> unanswering = Set.of();
+  private long excusedUntilMillis = Long.MIN_VALUE;
   private boolean doubted;
   private boolean heardOfProbe;
   private OptionalLong judgedMillis = OptionalLong.empty();
@@ -101,9 +104,19 @@ final class NodeLiveness {
 
   void probeResult(ProbeResult result) {
     heardOfProbe = true;
+    if (result.leaderExpired()) {
+      // Once the CA is back, all nodes queue for it before they can open a session.
+      excusedUntilMillis =
+          Math.max(excusedUntilMillis, result.sentAtMillis() + timeouts.stoppedMillis());
+    }
     calm = Optional.empty();
     Optional.ofNullable(watches.get(result.node()))
         .ifPresent(watch -> watch.result(result, me.filter(result.judge()::equals).isPresent()));
+  }
+
+  /** Whether nodes may be silent only because an external CA has let certificates expire. */
+  boolean awaitsCa(long nowMillis) {
+    return nowMillis < excusedUntilMillis;
   }
 
   /** Checks the clock; returns whether this process was paused since the last check. */
@@ -285,6 +298,7 @@ final class NodeLiveness {
     if (NodeStanding.isAwaited(node) && node.role() == Role.WORKER) {
       long waited = nowMillis - stoppedMillis(node).orElse(nowMillis);
       return waited >= timeouts.stoppedMillis()
+              && !awaitsCa(nowMillis)
               && nowMillis - watch.beatMillis() >= timeouts.hungMillis()
           ? Optional.of("the node has not rejoined within " + seconds(waited) + " of the restore")
           : Optional.empty();
@@ -294,11 +308,13 @@ final class NodeLiveness {
     // Probes that were not sent, or whose results are late, say nothing against the machine.
     if (isOff(node, watch)
         ? silence >= timeouts.blind()
-        : !probesTell(node, watch) && silence >= patience(watch, timeouts.blind())) {
+        : !probesTell(node, watch)
+            && !awaitsCa(nowMillis)
+            && silence >= patience(watch, timeouts.blind())) {
       return Optional.of("heartbeat failure: no heartbeat for " + seconds(silence));
     }
     long unheard = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
-    if (unheard >= patience(watch, timeouts.hungMillis())) {
+    if (!awaitsCa(nowMillis) && unheard >= patience(watch, timeouts.hungMillis())) {
       OptionalLong stopped = stoppedMillis(node);
       long away = nowMillis - stopped.orElse(nowMillis);
       if (stopped.isEmpty()) {

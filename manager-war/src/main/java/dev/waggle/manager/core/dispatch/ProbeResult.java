@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param sentAtMillis of the {@link ProbeRequest}
  * @param lockedInBoot if the node itself answered that it is locked: the boot id of its kernel
  * @param startingInBoot the same if it answered that it is starting
+ * @param leaderExpired whether agents refused the leader's certificate then, which only an external
+ *     CA can renew
  */
 public record ProbeResult(
     NodeId node,
@@ -18,21 +20,27 @@ public record ProbeResult(
     boolean answered,
     long sentAtMillis,
     Optional<String> lockedInBoot,
-    Optional<String> startingInBoot) {
+    Optional<String> startingInBoot,
+    boolean leaderExpired) {
 
   /** Of the kernel alone. */
   public ProbeResult(NodeId node, NodeId judge, boolean answered, long sentAtMillis) {
-    this(node, judge, answered, sentAtMillis, Optional.empty(), Optional.empty());
+    this(node, judge, answered, sentAtMillis, Optional.empty(), Optional.empty(), false);
   }
 
   /** With the node's own word that it is locked. */
   public ProbeResult locked(String bootId) {
     return new ProbeResult(
-        node, judge, answered, sentAtMillis, Optional.of(bootId), startingInBoot);
+        node, judge, answered, sentAtMillis, Optional.of(bootId), startingInBoot, leaderExpired);
   }
 
   /** With the node's own word that it is starting. */
   public ProbeResult starting(String bootId) {
-    return new ProbeResult(node, judge, answered, sentAtMillis, lockedInBoot, Optional.of(bootId));
+    return new ProbeResult(
+        node, judge, answered, sentAtMillis, lockedInBoot, Optional.of(bootId), leaderExpired);
+  }
+
+  public ProbeResult ofExpiredLeader() {
+    return new ProbeResult(node, judge, answered, sentAtMillis, lockedInBoot, startingInBoot, true);
   }
 }

@@ -30,6 +30,10 @@ record ShownNodes(
       new ShownStatus(
           NodeState.UNKNOWN,
           "locked, its tasks keep running: run \"docker swarm unlock\" on that node");
+  private static final ShownStatus AWAITS_CA =
+      new ShownStatus(
+          NodeState.UNKNOWN,
+          "no heartbeat, its tasks are kept: certificates have expired and wait for the external CA, see \"docker info\"");
 
   SortedMap<NodeId, ShownStatus> of(ClusterState state) {
     SortedMap<NodeId, ShownStatus> shown = new TreeMap<>();
@@ -100,6 +104,9 @@ record ShownNodes(
   }
 
   private ShownStatus withoutSession(long sinceMillis) {
+    if (liveness.awaitsCa(nowMillis)) {
+      return AWAITS_CA;
+    }
     return new ShownStatus(
         NodeState.UNKNOWN,
         sinceMillis <= termSinceMillis

@@ -256,4 +256,18 @@ class ImpairmentsTest {
     assertThat(row().broken()).containsExactly(app);
     assertThat(row().doubted()).isFalse();
   }
+
+  @Test
+  void a_node_that_refuses_an_expired_leader_keeps_tasks_that_have_missed_a_change() {
+    n3.runs = false;
+    n3.refusesLeader = true;
+    swarm.pass(4);
+    scale("db", 1);
+    swarm.pass(310);
+
+    assertThat(status().state()).isEqualTo(NodeState.READY);
+    assertThat(swarm.remark("n3"))
+        .contains("external CA", "may not reach db")
+        .doesNotContain("replaced");
+  }
 }
