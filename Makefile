@@ -15,7 +15,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7' '-P!runtime') -pl ear/dist -am
 
-.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks volumes secret-drivers upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks volumes secret-drivers external-ca upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -82,8 +82,11 @@ stacks: ## deploy, roll back and export Compose files with waggle stack on three
 secret-drivers: ## move a Docker swarm with a secret plugin to three real hosts, in five minutes (needs dockerd and root)
 	$(ITS) -Dit.test=SecretDriversIT
 
-networks: ## test overlay networks on real hosts under load, faults and unusual settings, in 30 minutes (needs dockerd and root)
-	$(ITS) -Dit.test='Overlay*IT' -Dwaggle.test.jvms=1
+external-ca: ## move a swarm on three real hosts to cfssl and back, in six minutes (needs dockerd, golang-cfssl, openssl and root)
+	$(ITS) -Dit.test=ExternalCaIT
+
+networks: ## test overlay networks on real hosts under load, faults and unusual settings, also without IPv4, in 40 minutes (needs dockerd and root)
+	$(ITS) -Dit.test='Overlay*IT,Ipv6HostsIT' -Dwaggle.test.jvms=1
 
 upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=3bd6566 starts from 0.1, 1c6774b from 0.0 (needs dockerd and root)
 	$(ITS) -Dit.test=RollingUpgradeIT -Dwaggle.released='$(CURDIR)/$(RELEASED_DIR)' \

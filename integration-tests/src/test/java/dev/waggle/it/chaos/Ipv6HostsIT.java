@@ -157,6 +157,20 @@ class Ipv6HostsIT {
 
   @Test
   @Order(4)
+  void a_task_on_a_network_with_ipv6_reaches_the_outside() {
+    swarm.docker("network create -d overlay --ipv6 dual");
+    swarm.create("out", "--constraint node.hostname==six2 --network dual");
+    swarm.awaitTasks("out", 1);
+
+    soon(
+        () ->
+            assertThat(swarm.ask(2, "out", hosts.address(OUTSIDE, 80)))
+                .map(Reply::client)
+                .containsOnly(hosts.address(2)));
+  }
+
+  @Test
+  @Order(4)
   void operators_reach_the_swarm() {
     assertThat(waggle(2, "console")).contains("https://[fd00:51::2]:8443/ui/#");
     waggle(2, "client add laptop");

@@ -1,6 +1,5 @@
 package dev.waggle.model.template;
 
-
 /** Where something is in a template, as Go says it. */
 final class Position {
   private Position() {}

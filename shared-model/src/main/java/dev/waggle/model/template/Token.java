@@ -1,6 +1,5 @@
 package dev.waggle.model.template;
 
-
 /** A word of a template, as Go's lexer cuts it; {@code at} is where it begins. */
 record Token(Kind kind, String text, int at) {
   enum Kind {

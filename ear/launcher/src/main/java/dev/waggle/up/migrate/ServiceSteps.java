@@ -6,7 +6,6 @@ import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
-import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.validation.SpecDefaults;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
@@ -87,7 +86,6 @@ final class ServiceSteps {
     Optional<String> refusal =
         SpecValidator.service(spec)
             .map(Violation::text)
-            .or(() -> unsupportedMount(spec))
             .or(() -> ambiguousNode(old.spec()))
             .or(() -> takenPort(Stopped.withChosenPorts(spec, old.endpoint())));
     if (refusal.isPresent()) {
@@ -176,15 +174,6 @@ final class ServiceSteps {
           (one, other) -> one + "; " + other);
     }
     return conditions;
-  }
-
-  /** The swarm would accept the service, and never run it. */
-  private static Optional<String> unsupportedMount(ServiceSpec spec) {
-    return References.container(spec).mountsOrEmpty().stream()
-        .flatMap(mount -> mount.kind().stream())
-        .filter(kind -> kind == MountType.IMAGE)
-        .map(kind -> "mounts of the type " + kind.apiName() + " are not supported")
-        .findFirst();
   }
 
   private Optional<String> ambiguousNode(ServiceSpec spec) {
