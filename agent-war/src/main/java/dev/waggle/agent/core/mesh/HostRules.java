@@ -112,8 +112,8 @@ final class HostRules {
   void input(RuleTable ip6) {
     for (NetworkRow network : plan.networks()) {
       // The reverse path filter of a bridge is loose. A machine has one address for all of ingress.
-      String own =
-          network.ingress() ? plan.anyIngress(NetworkRow::subnet) : MeshPlan.any(network.subnets());
+      List<NetworkRow> sources = network.ingress() ? plan.ingresses() : List.of(network);
+      String own = MeshPlan.any(sources.stream().flatMap(row -> row.subnets().stream()).toList());
       ip.rules("forged", "iifname " + device(network.id()) + " ip saddr != " + own + " drop");
     }
     ip.rules("forged");

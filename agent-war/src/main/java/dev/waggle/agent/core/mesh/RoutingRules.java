@@ -5,7 +5,6 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.net.Subnet;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -38,9 +37,9 @@ public record RoutingRules(List<Rule> found) {
     wanted.add(new Rule(BEHIND_THE_HOSTS, "", HostRoutes.DEAD_ENDS, true));
     for (NetworkRow network : networks) {
       // Such a route ends the search before the last table.
-      Optional.of(network.subnet())
+      network.subnets().stream()
           .filter(subnet -> host.rejects(Subnet.of(subnet)))
-          .ifPresent(
+          .forEach(
               subnet ->
                   wanted.add(new Rule(FIRST + 2, "to " + subnet, HostRoutes.DEAD_ENDS, true)));
     }
