@@ -37,7 +37,8 @@ class OverlayPoolsIT {
     swarm = new OverlaySwarm(hosts);
     saved = directory.resolve("swarm.json");
     for (int host = 1; host <= OUTSIDE; host++) {
-      swarm.on(host, "ip address add fd61::" + host + "/64 dev eth0 nodad");
+      swarm.on(
+          host, "ip address add fd61::" + host + "/64 dev eth0 nodad; ip6tables -P FORWARD DROP");
     }
     for (String command :
         List.of(

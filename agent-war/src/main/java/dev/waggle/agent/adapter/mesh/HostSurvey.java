@@ -141,13 +141,19 @@ public final class HostSurvey {
         } else if (!Devices.is(Devices.BRIDGES, device.getName())) {
           BigInteger number = new BigInteger(1, address.getAddress().getAddress());
           if (Ipv6.isRoutable(number)) {
-            ipv6.add(new OwnedIpv6(device.getName(), Ipv6.text(number), device.getMTU()));
+            ipv6.add(new OwnedIpv6(device.getName(), Ipv6.text(number), ipv6Mtu(device)));
           }
         }
       }
     } catch (SocketException e) {
       return; // it went while the others were read
     }
+  }
+
+  /** A router advertisement may lower it, and leaves the device's own as it is. */
+  private static int ipv6Mtu(NetworkInterface device) throws SocketException {
+    String mtu = KernelIpv6.get(device.getName(), "mtu");
+    return mtu.isEmpty() ? device.getMTU() : Integer.parseInt(mtu);
   }
 
   private static Stream<String[]> words(String file) {

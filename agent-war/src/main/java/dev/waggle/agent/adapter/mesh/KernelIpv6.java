@@ -2,8 +2,10 @@ package dev.waggle.agent.adapter.mesh;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.mesh.IpListings.Query;
+import dev.waggle.agent.core.mesh.FirewallLines;
 import dev.waggle.agent.core.mesh.Ipv6Routes;
 import dev.waggle.agent.core.mesh.MeshPlan;
+import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.RoutingRules;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.NetworkFailure;
@@ -36,6 +38,9 @@ final class KernelIpv6 {
 
   /** Empty while it is not known what the kernel holds. */
   private Optional<Ipv6Routes> held = Optional.empty();
+
+  private boolean routesForAll;
+  private boolean hasPortModules;
 
   KernelIpv6(Path directory, boolean withoutEngine) {
     this.inUse = directory.resolve("ipv6-networks");
@@ -86,7 +91,36 @@ final class KernelIpv6 {
     return fault;
   }
 
+  /**
+   * Whether ingress has IPv6 and the kernel would refuse its rules, and with them those of IPv4.
+   */
+  boolean lacksPortModules(MeshPlan plan, boolean repair) {
+    if (plan.dualStacks().stream().noneMatch(network -> network.row().ingress())) {
+      return false;
+    }
+    if (repair && !hasPortModules) {
+      hasPortModules = Programs.run("nft --check -f -", MeshRules.ipv6PortsTrial()).isWell();
+    }
+    return !hasPortModules;
+  }
+
+  /** What the operator has to do. */
+  List<String> troubles(MeshPlan plan) {
+    List<String> troubles = new ArrayList<>();
+    if (lacksPortModules(plan, false)) {
+      troubles.add(
+          "tasks do not see the addresses of this node's IPv6 clients: modprobe -a nft_dup_ipv6 nft_fib_ipv6");
+    }
+    if (routesForAll) {
+      // Not done unasked: an engine before 27 has no rules that let its own IPv6 networks through.
+      troubles.add(
+          "this host routes IPv6 for any machine: run ip6tables -P FORWARD DROP, or add your own rules to that chain");
+    }
+    return troubles;
+  }
+
   void remove() {
+    routesForAll = false;
     held = Optional.empty();
     if (Files.exists(inUse)) {
       List<String> steps = new ArrayList<>(Ipv6Routes.NOTHING.stepsFrom(find()));
@@ -102,18 +136,27 @@ final class KernelIpv6 {
     if (!Files.exists(SETTINGS)) {
       throw new NetworkFailure("this kernel has no IPv6: boot it without ipv6.disable=1");
     }
-    HostFiles.replace(inUse, "");
-    boolean forwards = !get("all", "forwarding").equals("0");
-    firewall.change(
-        lines -> {
-          List<String> commands = new ArrayList<>(lines.keepIpv6(withoutEngine));
-          if (!forwards && lines.hasEngine()) {
-            commands.add("-P FORWARD DROP"); // as the engine does if it is the first to forward
-          }
-          return commands;
-        });
-    if (!forwards) {
 
+    boolean forwards = !get("all", "forwarding").equals("0");
+    Optional<FirewallLines> found =
+        firewall.change(
+            lines -> {
+              // Not before ip6tables is seen to work: a removal would fail on it for ever.
+              HostFiles.replace(inUse, "");
+              List<String> commands = new ArrayList<>(lines.keepIpv6(withoutEngine));
+              if (!forwards && lines.hasEngine()) {
+                commands.add("-P FORWARD DROP"); // as the engine does if it is the first to forward
+              }
+              return commands;
+            });
+    HostFiles.replace(inUse, ""); // also on a host without ip6tables
+    routesForAll =
+        found.filter(FirewallLines::forwardsAll).isPresent()
+            && new Iptables("iptables")
+                .change(lines -> List.of())
+                .filter(FirewallLines::dropsByPolicy)
+                .isPresent();
+    if (!forwards) {
       set("all", "forwarding", "1");
     }
     NeighbourTable.raise(SETTINGS.resolveSibling("neigh/default"));
@@ -183,7 +226,8 @@ final class KernelIpv6 {
     return Programs.run(query.forIpv6()).json();
   }
 
-  private static String get(String device, String setting) {
+  /** Empty if there is no such setting. */
+  static String get(String device, String setting) {
     return HostFiles.read(SETTINGS.resolve(device).resolve(setting)).strip();
   }
 

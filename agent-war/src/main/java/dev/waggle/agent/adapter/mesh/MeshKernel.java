@@ -112,6 +112,7 @@ final class MeshKernel {
                     host,
                     source,
                     HostSettings.engineLacksProxy(),
+                    ipv6.lacksPortModules(plan, rewires),
                     proxies.ports()),
                 before
                     .filter(old -> ipv6Pools(old).equals(ipv6Pools(plan)))
@@ -133,6 +134,7 @@ final class MeshKernel {
         .findFirst()
         .filter(why -> hasBridges(plan.networks(), HostSurvey.devices(Devices.BRIDGES)))
         .ifPresent(why -> troubles.add("a network is only partly set up: " + why));
+    troubles.addAll(ipv6.troubles(plan));
     troubles.addAll(names.publish(inspects));
     despite(troubles, () -> flows.keep(new UdpFlows(plan), rewritten, host));
     inEffect = Optional.of(plan);

@@ -54,6 +54,15 @@ public record FirewallLines(List<String> found) {
     return ENGINE.stream().anyMatch(chain -> found.contains("-A FORWARD -j " + chain));
   }
 
+  public boolean dropsByPolicy() {
+    return found.contains("-P FORWARD DROP");
+  }
+
+  /** Whether nobody has said what the host may forward. */
+  public boolean forwardsAll() {
+    return !dropsByPolicy() && foreign(FORWARD).isEmpty();
+  }
+
   /**
    * Commands for {@code iptables-restore --noflush}; none if all is in place.
    *

@@ -18,6 +18,8 @@ import java.util.function.BiConsumer;
  * client that would have to be hidden is left to the port's proxy, and arrives by IPv4.
  */
 final class Ipv6PortRules {
+  static final String COPY = "fib daddr type local dup to " + Ipv6Routes.ASKED_MACHINE;
+
   private final MeshPlan plan;
   private final RuleTable ip6;
   private final Optional<String> longLived;
@@ -30,21 +32,26 @@ final class Ipv6PortRules {
     this.ingress = plan.ingresses().stream().flatMap(row -> row.ipv6().stream()).toList();
   }
 
-  void write(RuleTable bridge) {
+  /**
+   * @param hasModules without them all clients of this machine are left to the proxies
+   */
+  void write(RuleTable bridge, boolean hasModules) {
     if (ingress.isEmpty()) {
       return;
     }
-    ports();
     answersByUdp();
     PortRules.askedMachines(plan, ip6, bridge);
     PortRules.remember(
         plan, ip6, longLived, MeshPlan.any(ingress.stream().map(Ipv6Pool::subnet).toList()));
+    if (!hasModules) {
+      return;
+    }
+    ports();
     // The client may be this machine, whose IPv6 addresses the asked one does not know. No route
     // leads away from an own address, but a copy can be sent.
     ip6.rules(
         "steer",
-        "meta mark & 0xffff0000 == %s iifname @bridges fib daddr type local dup to %s drop"
-            .formatted(Marks.ASKED, Ipv6Routes.ASKED_MACHINE));
+        "meta mark & 0xffff0000 == %s iifname @bridges %s drop".formatted(Marks.ASKED, COPY));
   }
 
   private void ports() {
@@ -62,6 +69,14 @@ final class Ipv6PortRules {
       }
     }
     balancer.finish();
+    if (plan.ipv6Ports().isEmpty()) {
+      // Else a connection from before ipv6=off would stay translated, and a UDP flow for ever.
+      ip6.rules(
+          "remember",
+          "ct status dnat ct direction original iifname != "
+              + ANY_BRIDGE
+              + " meta l4proto . th dport @published fib daddr type local drop");
+    }
     ip6.rules(
         "pre",
         "iifname != "

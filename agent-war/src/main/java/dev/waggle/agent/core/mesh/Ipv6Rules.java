@@ -34,13 +34,13 @@ final class Ipv6Rules {
     this.longLived = longLived;
   }
 
-  void write(RuleTable bridge, Audit audit) {
+  void write(RuleTable bridge, MeshRules.Host host) {
     new HostRules(plan, ip6).steering();
     virtuals();
     ownMembers(bridge);
-    new Ipv6PortRules(plan, ip6, longLived).write(bridge);
+    new Ipv6PortRules(plan, ip6, longLived).write(bridge, !host.lacksIpv6Modules());
     input();
-    output(audit);
+    output(host.audit());
     borders();
   }
 

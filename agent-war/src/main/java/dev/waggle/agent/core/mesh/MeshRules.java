@@ -53,6 +53,7 @@ public final class MeshRules {
    * @param audit what its engine has
    * @param source the address that its kernel picks for a packet to an overlay
    * @param engineLacksProxy whether its engine runs without its userland proxy
+   * @param lacksIpv6Modules whether its kernel refuses the {@link #ipv6PortsTrial}
    * @param proxied the published ports on which its IPv6 proxies listen
    */
   public record Host(
@@ -62,10 +63,19 @@ public final class MeshRules {
       HostAddresses addresses,
       Optional<String> source,
       boolean engineLacksProxy,
+      boolean lacksIpv6Modules,
       Set<MeshPlan.HostPort> proxied) {
     /** One with no route, beside a usual engine. */
     public Host(boolean ownsAddress, boolean hasTimeouts, Audit audit) {
-      this(ownsAddress, hasTimeouts, audit, HostAddresses.NONE, Optional.empty(), false, Set.of());
+      this(
+          ownsAddress,
+          hasTimeouts,
+          audit,
+          HostAddresses.NONE,
+          Optional.empty(),
+          false,
+          false,
+          Set.of());
     }
   }
 
@@ -122,7 +132,7 @@ public final class MeshRules {
     if (!dual.isEmpty()) {
       rules.translationHooks(rules.ip6);
       rules.segments(rules.ip6, dual.stream().map(MeshPlan.DualStack::row).toList());
-      new Ipv6Rules(plan, rules.ip6, rules.longLived).write(rules.bridge, host.audit());
+      new Ipv6Rules(plan, rules.ip6, rules.longLived).write(rules.bridge, host);
     }
     return List.of(rules.ip, rules.ip6, rules.bridge, rules.arp);
   }
@@ -132,14 +142,22 @@ public final class MeshRules {
     return "conntrack -U -s %1$s --mark %2$s/%2$s".formatted(subnet, Marks.OVERLAY);
   }
 
-  /** For {@code nft -f}: the one thing that the rules can do without. */
+  /** For {@code nft -f}: the time limit of connections, which the rules can do without. */
   public static String timeoutTrial() {
     return "table ip " + RuleTable.NAME + "-trial {\n" + TIMEOUT.formatted("ip") + "\n}\n";
   }
 
+  /** The same for what only {@link Ipv6PortRules} need. */
+  public static String ipv6PortsTrial() {
+    return "table ip6 "
+        + RuleTable.NAME
+        + "-trial {\nchain trial {\n"
+        + Ipv6PortRules.COPY
+        + "\n}\n}\n";
+  }
+
   /** Each comes just before the engine's own rules. */
   private void hooks() {
-
     filterHooks(ip);
     translationHooks(ip);
     ip.hook("leave", "type filter hook output priority 0");

@@ -8,6 +8,7 @@ import dev.waggle.agent.core.mesh.MeshContract;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MemberRow.Duty;
+import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.Ipv4;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -50,21 +52,23 @@ class KernelDualStackIT extends MeshContract {
     world.sh(
         "project", "ip address add fd72::2/64 dev eth0 nodad; ip route add default via fd72::1");
     Shop.TABLE.members().forEach(KernelDualStackIT::giveIpv6);
-    // A pass starts only as many proxies as it has time for.
-    for (int machine : ShopMachines.ALL) {
-      await()
-          .atMost(Duration.ofSeconds(60))
-          .untilAsserted(
-              () -> {
-                assertThat(machines.apply(machine, dual(Shop.TABLE), true)).isEmpty();
-                assertThat(
-                        world
-                            .sh("host" + machine, "ss -Hlntup")
-                            .lines()
-                            .filter(line -> line.contains("docker-proxy")))
-                    .hasSize(4);
-              });
-    }
+    ShopMachines.ALL.forEach(KernelDualStackIT::awaitProxies);
+  }
+
+  /** A pass starts only as many proxies as it has time for. */
+  private static void awaitProxies(int machine) {
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .untilAsserted(
+            () -> {
+              assertThat(machines.apply(machine, dual(Shop.TABLE), true)).isEmpty();
+              assertThat(
+                      world
+                          .sh("host" + machine, "ss -Hlntup")
+                          .lines()
+                          .filter(line -> line.contains("docker-proxy")))
+                  .hasSize(4);
+            });
   }
 
   @AfterAll
@@ -101,6 +105,14 @@ class KernelDualStackIT extends MeshContract {
                                             ipv6(row.gateway()).replace("::1", "::/64"),
                                             ipv6(row.gateway())))))))
             .toList());
+  }
+
+  private static NetworkTable dual(UnaryOperator<NetworkRow> change) {
+    return Shop.TABLE.withNetworks(dual(Shop.TABLE).networks().stream().map(change).toList());
+  }
+
+  private static NetworkTable portsOnly() {
+    return dual(row -> row.withPools(Optional.empty()));
   }
 
   private static IpamConfig pool(String subnet, String gateway) {
@@ -256,13 +268,74 @@ class KernelDualStackIT extends MeshContract {
     String before = world.sh("host3", all);
     apply(dual(Shop.TABLE), true);
     assertThat(world.sh("host3", all)).isEqualTo(before);
-    NetworkTable without =
-        Shop.TABLE.withNetworks(
-            dual(Shop.TABLE).networks().stream()
-                .map(row -> row.withPools(Optional.empty()))
-                .toList());
-    assertThat(machines.apply(3, without, true)).isEmpty();
+
+    assertThat(machines.apply(3, portsOnly(), true)).isEmpty();
     assertThat(world.sh("host3", all)).doesNotContain("fd20", "lookup 18", "--comment waggle");
     apply(dual(Shop.TABLE), true);
+  }
+
+  @Test
+  void turning_ipv6_off_ends_the_open_connections_of_published_ports() {
+    List<String> protocols = List.of("tcp", "udp");
+    protocols.forEach(
+        one ->
+            assertThat(world.peer("host9", "open %1$s %1$s fd71::3 8080".formatted(one)))
+                .endsWith("fd71::9"));
+    machines.apply(3, dual(row -> row.withIpv6Ports(false)), false);
+    List<String> answers =
+        protocols.stream().map(one -> world.peer("host9", "again " + one)).toList();
+    String fresh = world.peer("host9", "ask fd71::3 8080");
+    awaitProxies(3);
+    assertThat(answers).containsOnly(SILENCE);
+    assertThat(fresh).isEqualTo("refused");
+  }
+
+  @Test
+  void the_mtu_of_a_router_advertisement_counts() {
+    world.sh("host3", "sysctl -qw net.ipv6.conf.eth0.mtu=1480");
+    String found = machines.host(3).ipv6Mtus(Shop.site(3, Shop.TABLE));
+    world.sh("host3", "sysctl -qw net.ipv6.conf.eth0.mtu=1500");
+    assertThat(found).isEqualTo("1480");
+  }
+
+  @Test
+  void a_host_that_routes_only_ipv6_for_strangers_says_so_until_the_operator_decides() {
+    world.sh("host3", "ip6tables -P FORWARD ACCEPT");
+    String open = machines.apply(3, dual(Shop.TABLE), true);
+    world.sh("host3", "ip6tables -I FORWARD -j ACCEPT");
+    String meant = machines.apply(3, dual(Shop.TABLE), true);
+    world.sh("host3", "ip6tables -D FORWARD -j ACCEPT; ip6tables -P FORWARD DROP");
+    assertThat(open).contains("ip6tables -P FORWARD DROP");
+    assertThat(meant).isEmpty();
+  }
+
+  @Test
+  void an_ip6tables_that_never_worked_does_not_hold_up_the_removal() throws IOException {
+    machines.apply(3, portsOnly(), true);
+    machines.host(3).standIn("ip6tables", "no-filter-ip6tables.sh");
+    String with = machines.apply(3, dual(Shop.TABLE), true);
+    String without = machines.apply(3, portsOnly(), true);
+    machines.host(3).removeStandIn("ip6tables");
+    awaitProxies(3);
+    assertThat(with).contains("can't initialize");
+    assertThat(without).isEmpty();
+  }
+
+  @Test
+  void a_kernel_without_dup_serves_both_families_and_names_the_module() throws IOException {
+    machines.host(3).standIn("nft", "no-dup-nft.sh");
+    machines.host(3).close();
+    world.sh("host3", "nft flush ruleset");
+    machines.start(3);
+    try {
+      assertThat(machines.apply(3, dual(Shop.TABLE), true)).contains("nft_dup_ipv6");
+      assertThat(world.peer("host9", "ask 10.71.0.3 8080")).endsWith("sees 10.71.0.9");
+      assertThat(world.peer("host9", "ask fd71::3 8080")).endsWith("sees 10.71.0.3");
+    } finally {
+      machines.host(3).removeStandIn("nft");
+      machines.host(3).close();
+      machines.start(3);
+      awaitProxies(3);
+    }
   }
 }

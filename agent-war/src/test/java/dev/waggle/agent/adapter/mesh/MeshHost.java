@@ -61,6 +61,7 @@ final class MeshHost implements AutoCloseable {
     APPLY,
     REFRESH,
     CHECK_PEERS,
+    IPV6_MTUS,
     STOP_ENGINE,
     START_ENGINE
   }
@@ -136,6 +137,11 @@ final class MeshHost implements AutoCloseable {
     return ask(new Asked(site, false, Step.CHECK_PEERS));
   }
 
+  /** The MTU that it finds for each of its IPv6 addresses. */
+  String ipv6Mtus(Site site) {
+    return ask(new Asked(site, false, Step.IPV6_MTUS));
+  }
+
   /** While the engine is stopped, the last site is applied whenever the plane asks for it. */
   void engine(Step step, Site site) {
     ask(new Asked(site, false, step));
@@ -204,6 +210,7 @@ final class MeshHost implements AutoCloseable {
             due.removeAll(Connects.answered(due));
             due.forEach(check -> System.out.println(check.to()));
           }
+          case IPV6_MTUS -> HostSurvey.scan().ipv6().forEach(own -> System.out.println(own.mtu()));
           case STOP_ENGINE -> engine.stop();
           case START_ENGINE -> engine.start();
         }

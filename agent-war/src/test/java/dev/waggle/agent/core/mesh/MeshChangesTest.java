@@ -80,7 +80,8 @@ class MeshChangesTest {
             MeshRules.of(
                     plan(Shop.TABLE),
                     NameRules.NONE,
-                    new MeshRules.Host(true, true, audit, host, Optional.empty(), false, Set.of()))
+                    new MeshRules.Host(
+                        true, true, audit, host, Optional.empty(), false, false, Set.of()))
                 .get(0)
                 .over(RuleTable.Found.NOTHING))
         .contains("engine { \"docker0\", \"shop0\" }");
