@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.security.Roots;
 import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Proposals;
@@ -14,6 +15,7 @@ import dev.waggle.model.object.JoinTokens;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import jakarta.ws.rs.QueryParam;
 import java.lang.reflect.Method;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,9 +65,9 @@ class SwarmResourceTest {
             .map(parameter -> parameter.getAnnotation(QueryParam.class))
             .map(named -> named == null ? body : query.getOrDefault(named.value(), ""))
             .toArray();
-    // Membership and roots are no part of it.
-    assertThatThrownBy(() -> update.invoke(new SwarmResource(null, proposals, null), arguments))
-        .hasCauseInstanceOf(Decided.class);
+    // Membership is no part of it.
+    SwarmResource resource = new SwarmResource(null, proposals, new Roots(InstantSource.system()));
+    assertThatThrownBy(() -> update.invoke(resource, arguments)).hasCauseInstanceOf(Decided.class);
     return swarm().joinTokens().orElseThrow();
   }
 
