@@ -23,6 +23,7 @@ const TYPES = {
   secret: ["Secrets", "key-round"],
   config: ["Configs", "file-text"],
   network: ["Networks", "network"],
+  volume: ["Volumes", "layers"],
   session: ["Console sessions", "user"],
   swarm: ["The swarm", "settings"],
 };

@@ -136,7 +136,7 @@ const ipv6 = () =>
       html`<div class="card value">
         <div>
           <strong id="ipv6">${IPv6 ? "On" : "Off"}</strong>
-          <p class="muted">Tasks see the node's address in place of an IPv6 client's.</p>
+          <p class="muted">Tasks see an IPv6 client's address only if ingress has IPv6.</p>
         </div>
         ${action("Change", () => changeIpv6(IPv6), { role: "administrator", of: "IPv6" })}
       </div>`,

@@ -1,3 +1,3 @@
-/** IPv4 addresses and subnets as numbers. */
+/** IP addresses and subnets as numbers. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.model.net;

@@ -11,10 +11,10 @@ import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
-import java.io.UncheckedIOException;
+import dev.waggle.node.Routing;
 import java.math.BigInteger;
-import java.net.DatagramSocket;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
@@ -94,12 +94,8 @@ public final class HostSurvey {
 
   /** The source address that the kernel picks for a packet to this one. Nothing is sent. */
   static Optional<String> sourceTowards(String ip) {
-    try (DatagramSocket socket = new DatagramSocket()) {
-      socket.connect(new InetSocketAddress(ip, 9));
-      return Optional.of(socket.getLocalAddress().getHostAddress());
-    } catch (SocketException | UncheckedIOException e) {
-      return Optional.empty();
-    }
+    return Routing.source(new InetSocketAddress(ip, 0).getAddress())
+        .map(InetAddress::getHostAddress);
   }
 
   /** The engine refuses a second network on them, also to another swarm on this machine. */

@@ -60,9 +60,7 @@ public final class NetworkRules {
     Subnet subnet =
         Subnet.parse(pool)
             .orElseThrow(
-                () ->
-                    refused(
-                        "invalid address pool " + pool + ": overlay networks support only IPv4"));
+                () -> refused("invalid address pool " + pool + ": a default pool must be IPv4"));
     if (ReservedSubnets.overlapping(subnet)
         .filter(reserved -> reserved.length() <= subnet.length())
         .isPresent()) {

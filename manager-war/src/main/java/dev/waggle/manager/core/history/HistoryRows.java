@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * What is written down of an applied entry: a row for each change that a person can see. What only
@@ -133,7 +134,13 @@ public final class HistoryRows {
       return Optional.of(
           HistoryFacts.named(network.name())
               .withMessage(
-                  Overlay.of(network).map(overlay -> "subnet " + overlay.subnet()).orElse("")));
+                  Overlay.of(network)
+                      .map(
+                          overlay ->
+                              overlay.pools().configs().stream()
+                                  .flatMap(pool -> pool.subnet().stream())
+                                  .collect(Collectors.joining(", ", "subnet ", "")))
+                      .orElse("")));
     } else if (object instanceof Volume volume) {
       return Optional.of(volume(volume))
           .filter(

@@ -87,7 +87,29 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
             () ->
                 next.spec()
                     .driverName()
-                    .flatMap(any -> Features.require(draft, context, Feature.SECRET_DRIVERS)));
+                    .flatMap(
+                        any ->
+                            neededByVolume(draft.state(), next.name())
+                                .or(
+                                    () ->
+                                        Features.require(draft, context, Feature.SECRET_DRIVERS))));
+  }
+
+  /** A driver gives its values only to tasks. */
+  private static Optional<Rejection> neededByVolume(ClusterState state, String secret) {
+    return state.volumes().stream()
+        .filter(
+            volume ->
+                volume.bookkeeping().secrets().values().stream().anyMatch(secret::equalsIgnoreCase))
+        .findFirst()
+        .map(
+            volume ->
+                Rejection.invalidArgument(
+                    "volume "
+                        + volume.name()
+                        + " uses secret "
+                        + secret
+                        + ": create it without a driver"));
   }
 
   Replacing<I, T> replacing() {

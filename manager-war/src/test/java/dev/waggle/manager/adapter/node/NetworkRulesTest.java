@@ -49,7 +49,7 @@ class NetworkRulesTest {
   void a_pool_of_which_no_network_could_be_made_is_refused() {
     refused(
         () -> NetworkRules.subnetSize(List.of("fd00::/8"), 24),
-        "invalid address pool fd00::/8: overlay networks support only IPv4");
+        "invalid address pool fd00::/8: a default pool must be IPv4");
     refused(
         () -> NetworkRules.subnetSize(List.of("198.19.0.0/17"), 24),
         "invalid address pool 198.19.0.0/17: its addresses are reserved");

@@ -12,11 +12,14 @@ import dev.waggle.manager.core.csi.VolumeOutcomes;
 import dev.waggle.manager.core.csi.VolumeTroubles;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.payload.SecretCommands;
 import dev.waggle.manager.core.policy.Mobility;
 import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.VolumeList;
 import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.view.survey.Facts;
+import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.model.api.VolumeCreateRequest;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
@@ -30,6 +33,7 @@ import dev.waggle.model.object.volume.Publication;
 import dev.waggle.model.object.volume.VolumeDetails;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -137,6 +141,23 @@ class ClusterVolumesTest {
         .contains("install and enable the CSI plugin p:latest on a manager");
     run(VolumeCommands.remove("data"));
     assertThat(world.state().volumes()).isEmpty();
+  }
+
+  @Test
+  void the_secret_of_a_volume_is_in_use_and_gets_no_driver() {
+    run(SecretCommands.create(json("{'Name':'token','Data':'eA=='}", SecretSpec.class)));
+    run(
+        VolumeCommands.create(
+            json(
+                "{'Name':'data','Driver':'p','ClusterVolumeSpec':{'AccessMode':{'MountVolume':{}},'Secrets':[{'Key':'k','Secret':'token'}]}}",
+                VolumeCreateRequest.class)));
+
+    assertThat(new Survey(world.state(), Facts.NONE).secrets().get(0).text())
+        .isEqualTo("Used by a volume");
+    run(SecretCommands.remove("token"));
+    SecretSpec driven = json("{'Name':'token','Driver':{'Name':'vault'}}", SecretSpec.class);
+    assertThatThrownBy(() -> run(SecretCommands.create(driven)))
+        .hasMessageContaining("volume data uses secret token");
   }
 
   @Test

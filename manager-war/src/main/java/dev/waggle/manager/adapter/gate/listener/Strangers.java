@@ -84,7 +84,7 @@ final class Strangers {
 
   /** One IPv6 client has all addresses of its /64. */
   private String countedAs(String source) {
-    return source.contains(":") && !favoured.contains(source)
+    return Ipv6.is(source) && !favoured.contains(source)
         ? Ipv6.parse(source).map(number -> number.shiftRight(64) + "/64").orElse(source)
         : source;
   }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
  *
  * @param labels their names
  * @param bytes of a config
+ * @param ofVolume whether a cluster volume needs it
  */
 public record PayloadUse(
     String id,
@@ -35,7 +37,9 @@ public record PayloadUse(
     Optional<String> stack,
     Set<String> labels,
     Optional<Long> bytes,
-    List<Service> services) {
+    List<Service> services,
+    boolean ofVolume) {
+
   static List<PayloadUse> secrets(ClusterState state) {
     Map<SecretId, List<Service>> pulling = new HashMap<>();
     for (Service service : state.services()) {
@@ -44,6 +48,10 @@ public record PayloadUse(
               secret ->
                   pulling.computeIfAbsent(secret.id(), first -> new ArrayList<>()).add(service));
     }
+    Set<String> ofVolumes =
+        state.volumes().stream()
+            .flatMap(volume -> volume.bookkeeping().secrets().values().stream())
+            .collect(Collectors.toSet());
     return byName(
         state.secrets().values(),
         secret ->
@@ -51,7 +59,14 @@ public record PayloadUse(
                     state.servicesUsing(secret.id()).stream(),
                     pulling.getOrDefault(secret.id(), List.of()).stream())
                 .toList(),
-        (secret, users) -> of(secret.key(), secret.meta(), secret.spec(), Optional.empty(), users));
+        (secret, users) ->
+            of(
+                secret.key(),
+                secret.meta(),
+                secret.spec(),
+                Optional.empty(),
+                users,
+                ofVolumes.contains(secret.name())));
   }
 
   static List<PayloadUse> configs(ClusterState state) {
@@ -64,7 +79,8 @@ public record PayloadUse(
                 config.meta(),
                 config.spec(),
                 config.spec().data().map(data -> (long) data.size()),
-                users));
+                users,
+                false));
   }
 
   /** One that was replaced is not listed, and its users count for the one that has its name. */
@@ -85,17 +101,32 @@ public record PayloadUse(
   }
 
   private static PayloadUse of(
-      String id, Meta meta, PayloadSpec spec, Optional<Long> bytes, List<Service> services) {
+      String id,
+      Meta meta,
+      PayloadSpec spec,
+      Optional<Long> bytes,
+      List<Service> services,
+      boolean ofVolume) {
     Map<String, String> labels = spec.labelsOrEmpty();
     return new PayloadUse(
-        id, spec.nameOrEmpty(), meta, Texts.stack(labels), labels.keySet(), bytes, services);
+        id,
+        spec.nameOrEmpty(),
+        meta,
+        Texts.stack(labels),
+        labels.keySet(),
+        bytes,
+        services,
+        ofVolume);
   }
 
   public Health health() {
-    return services.isEmpty() ? Health.IDLE : Health.OK;
+    return services.isEmpty() && !ofVolume ? Health.IDLE : Health.OK;
   }
 
   public String text() {
-    return services.isEmpty() ? "Not used" : "Used by " + Words.count(services.size(), "service");
+    if (services.isEmpty()) {
+      return ofVolume ? "Used by a volume" : "Not used";
+    }
+    return "Used by " + Words.count(services.size(), "service");
   }
 }
