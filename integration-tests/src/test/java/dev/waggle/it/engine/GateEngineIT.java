@@ -92,7 +92,7 @@ class GateEngineIT {
     exchange.getResponseHeaders().set("Ostype", "linux");
     byte[] body = (ping ? "OK" : "[]\n").getBytes(StandardCharsets.UTF_8);
     boolean head = exchange.getRequestMethod().equals("HEAD");
-    boolean unknown = exchange.getRequestURI().getPath().contains("/networks/");
+    boolean unknown = exchange.getRequestURI().getPath().matches(".*/(networks|volumes)/.*");
     exchange.sendResponseHeaders(unknown ? 404 : 200, head ? -1 : body.length);
     if (!head) {
       exchange.getResponseBody().write(body);
