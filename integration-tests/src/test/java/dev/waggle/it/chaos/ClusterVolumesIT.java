@@ -213,8 +213,8 @@ class ClusterVolumesIT {
   @Test
   @Order(4)
   void a_volume_follows_its_task_and_waits_for_the_removal_of_a_dead_leader() throws IOException {
-    swarm.docker("node promote " + hosts.name(2) + " " + hosts.name(3));
     swarm.docker("node update --label-add off=true " + hosts.name(3));
+    swarm.docker("node promote " + hosts.name(2) + " " + hosts.name(3));
     swarm.docker(CREATE + "dir db");
     swarm.create("db", mounting("db") + " --constraint node.hostname==" + hosts.name(2), LOG);
     soon(() -> assertThat(log("db")).content().hasLineCount(1));
@@ -226,14 +226,14 @@ class ClusterVolumesIT {
         () ->
             assertThat(swarm.docker("node ls --format {{.ManagerStatus}}").lines())
                 .containsExactlyInAnyOrder("Leader", "Reachable", "Reachable"));
-    swarm.docker("node update --label-rm off " + hosts.name(3));
+    soon(() -> swarm.docker("node update --label-rm off " + hosts.name(3)));
     assertThat(swarm.hostOf("db")).isEqualTo(1);
     swarm.manageBy(swarm.faults().nodes().socket(2));
     swarm.faults().nodes().powerOff(1);
     awaitSaid("db", "may be in use on " + hosts.name(1) + ", which is down");
     assertThat(log("db")).content().hasLineCount(2);
     Files.delete(storage.resolve("staged/id-db@n1")); // its mounts went with the power
-    swarm.docker("node demote " + hosts.name(1));
+    soon(() -> swarm.docker("node demote " + hosts.name(1)));
     soon(() -> swarm.docker("node rm " + hosts.name(1)));
     soon(() -> assertThat(log("db")).content().hasLineCount(3).contains(hosts.name(3)));
     for (int manager : List.of(2, 3)) {
