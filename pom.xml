@@ -330,6 +330,11 @@
         <scope>provided</scope>
       </dependency>
 
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-compress</artifactId>
+        <version>1.28.0</version>
+      </dependency>
       <!-- docker-java's own dependencies disagree on these. -->
       <dependency>
         <groupId>commons-io</groupId>
