@@ -25,7 +25,7 @@ public record IpPrefix(String text, BigInteger bits, int width, int length) {
 
   /** A single address. */
   public static Optional<IpPrefix> parseAddress(String text) {
-    return text.indexOf(':') < 0 ? parseV4(text) : parseV6(text);
+    return Ipv6.is(text) ? parseV6(text) : parseV4(text);
   }
 
   private static Optional<IpPrefix> parseV4(String text) {

@@ -14,6 +14,11 @@ public record Ipv6Pool(
   /** The least MTU that IPv6 allows. */
   public static final int LEAST_MTU = 1_280;
 
+  /** Whether that IPv4 address has an IPv6 one here. */
+  public boolean pairs(String ipv4) {
+    return span.contains(Ipv4.number(ipv4));
+  }
+
   /** In CIDR form. */
   public String subnet() {
     return prefix.text();

@@ -34,7 +34,7 @@ final class IpamRules {
         () -> config.gateway().filter(g -> !g.isEmpty()).flatMap(g -> gateway(subnet.get(), g)),
         () ->
             config.auxiliaryOrEmpty().values().stream()
-                .filter(ip -> IpPrefix.parseAddress(ip).filter(subnet.get()::contains).isEmpty())
+                .filter(ip -> !subnet.get().has(ip))
                 .findFirst()
                 .map(
                     ip ->

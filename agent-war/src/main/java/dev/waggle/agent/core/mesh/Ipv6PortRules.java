@@ -6,7 +6,6 @@ import static dev.waggle.agent.core.mesh.MeshRules.quoted;
 import dev.waggle.agent.core.mesh.MeshPlan.DualStack;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MeshPort;
-import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.spec.network.PortProtocol;
 import java.util.List;
@@ -117,7 +116,7 @@ final class Ipv6PortRules {
 
   private Optional<String> onIngress(String ipv4) {
     return ingress.stream()
-        .filter(pool -> pool.span().contains(Ipv4.number(ipv4)))
+        .filter(pool -> pool.pairs(ipv4))
         .findFirst()
         .map(pool -> pool.address(ipv4));
   }

@@ -5,7 +5,6 @@ import dev.waggle.agent.core.network.Devices;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6Pool;
 import java.util.HashMap;
 import java.util.List;
@@ -143,7 +142,7 @@ public record Wiring(
         arp.put(new At(device, one.ip()), one.mac());
         Ipv6Pool pool = ipv6.get(one.network());
         // A machine has its one address on all ingress networks.
-        if (pool != null && pool.span().contains(Ipv4.number(one.ip()))) {
+        if (pool != null && pool.pairs(one.ip())) {
           arp.put(new At(device, pool.address(one.ip())), one.mac());
         }
         fdb.put(new At(device, one.mac()), one.via() + ways.getOrDefault(one.network(), ""));

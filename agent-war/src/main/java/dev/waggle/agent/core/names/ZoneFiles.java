@@ -82,7 +82,7 @@ public final class ZoneFiles {
                       .computeIfAbsent(part, none -> new StringBuilder());
               text.append(ip).append(' ').append(name).append('\n');
               for (Ipv6Pool pool : ipv6) {
-                if (room > 0 && pool.span().contains(Ipv4.number(ip))) {
+                if (room > 0 && pool.pairs(ip)) {
                   room--;
                   text.append(pool.address(ip)).append(' ').append(name).append('\n');
                 }

@@ -1,5 +1,6 @@
 package dev.waggle.up.doctor;
 
+import dev.waggle.model.net.Ipv6;
 import dev.waggle.up.doctor.Finding.Level;
 import dev.waggle.up.doctor.Probes.Echo;
 import java.util.List;
@@ -135,7 +136,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
 
   private String rule(String protocol, String from, String ports) {
     String sender = Finding.quoted(from);
-    boolean six = sender.contains(":");
+    boolean six = Ipv6.is(sender);
     return switch (firewall) {
       case UFW -> "ufw allow proto %s from %s to any port %s".formatted(protocol, sender, ports);
       case FIREWALLD ->
@@ -150,7 +151,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
 
   /** A reset is answer enough, so no port needs to be opened. */
   private String reset() {
-    boolean six = source.contains(":");
+    boolean six = Ipv6.is(source);
     return switch (firewall) {
       case UFW -> "ufw reject proto tcp from %s to any port 32768:60999".formatted(source);
       case FIREWALLD ->

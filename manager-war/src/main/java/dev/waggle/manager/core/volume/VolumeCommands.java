@@ -132,7 +132,7 @@ public final class VolumeCommands {
               .filter(Ids::isWellFormed)
               .flatMap(id -> state.secrets().get(new SecretId(id)))
               .or(() -> state.secretNamed(reference));
-      if (found.flatMap(secret -> secret.spec().driver()).flatMap(Driver::name).isPresent()) {
+      if (found.flatMap(secret -> secret.spec().driverName()).isPresent()) {
         return Verdict.refused(
             Rejection.invalidArgument(
                 "secret " + reference + " has a driver: a volume needs one that the swarm stores"));
