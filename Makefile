@@ -12,8 +12,9 @@ RELEASED_DIR = target/released/$(RELEASED)
 ALL_SERVERS = payara,wildfly,liberty
 # Runs the ITs that -Dit.test names, and no other test.
 ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfailsafe.failIfNoSpecifiedTests=false
-# A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither.
-DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7' '-P!runtime') -pl ear/dist -am
+# A JDK 21 or newer builds on Payara 7, and 25 adds the packages with a runtime. JAVA=17 does neither,
+# and JAVA=21 only the first.
+DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') $(if $(filter 17 21,$(JAVA)),'-P!runtime') -pl ear/dist -am
 
 .PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks volumes secret-drivers external-ca upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
 
@@ -60,8 +61,8 @@ golden: ## replay the 661 recorded calls of a real swarm on five hosts, in 15 mi
 	$(ITS) -Dit.test=GoldenIT $(if $(SEED),-Dwaggle.golden.seed=$(SEED)) \
 	  $(if $(SECTIONS),-Dwaggle.golden.sections=$(SECTIONS)) $(if $(TRANSCRIPT),-Dwaggle.golden.transcript='$(abspath $(TRANSCRIPT))')
 
-faults: ## inject every fault and pairs of faults on real hosts, in an hour. FAULTS=KILL,CUT runs only those and their pairs; PART=2/3 runs the second third (needs dockerd and root)
-	$(ITS) -Dit.test='*FaultsIT' -Dwaggle.faults=$(or $(FAULTS),all) $(if $(PART),-Dwaggle.faults.part=$(PART))
+faults: ## inject every fault and pairs of faults on real hosts, in an hour. FAULTS=KILL,CUT runs only those and their pairs; PART=2/3 runs the second third of the managers' faults, and PART=1/3 also all others (needs dockerd and root)
+	$(ITS) -Dit.test='$(if $(filter-out 1/%,$(PART)),Manager,*)FaultsIT' -Dwaggle.faults=$(or $(FAULTS),all) $(if $(PART),-Dwaggle.faults.part=$(PART))
 
 chaos: ## check histories of API calls to three and five managers under faults for linearizability, in ten minutes. Takes MINUTES=2, MANAGERS=3, SEED=7 and FAULTS=PAUSE,KILL; READS=stale must fail. SCENE=power-cuts CUTS=20 cuts the power of all managers instead (needs root and faketime)
 	$(if $(filter-out histories power-cuts,$(SCENE)),$(error SCENE must be histories or power-cuts))
@@ -101,6 +102,10 @@ $(RELEASED_DIR)/built:
 	cd $(@D) && $(MVN) -Dfast -pl ear -am package -DskipTests && { bin/waggle prepare || true; }
 	touch $@
 
+.PHONY: released-data
+released-data: ## open the data directories of all released versions, and restore a backup of 0.2 (needs root)
+	$(ITS) -Dit.test=ReleasedDataIT
+
 app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each alone and all in one swarm. SERVERS=wildfly takes only that one (needs dockerd and root; downloads 800 MB)
 	$(ITS) -P$(or $(SERVERS),$(ALL_SERVERS)) -Dit.test='*ServersIT' -Dwaggle.test.jvms=1
 
@@ -110,7 +115,7 @@ screenshot: ## write docs/console.png, the README's picture (a quarter of an hou
 firefox: ## run the console's tests in Firefox (needs firefox-esr and geckodriver)
 	$(ITS) -Dit.test='ConsoleIT*' -Dwaggle.browser=firefox
 
-dist: ## write the archive, the Debian package and the SBOM to target/dist; with JDK 25 also those with their own Java. JAVA=17 builds them for Java 17 on a newer JDK
+dist: ## write the archive, the Debian package and the SBOM to target/dist; with JDK 25 also those with their own Java. JAVA=17 or JAVA=21 builds only those for that Java, on a newer JDK
 	$(DIST) package -DskipTests
 
 image: dist ## import the container image waggle:VERSION into the engine that docker uses (needs root and mmdebstrap)
@@ -133,3 +138,7 @@ format: ## apply the formatter
 
 reproducible: ## build twice and compare the checksums of the jars, the WARs, the EAR and target/dist
 	.ci/reproducible
+
+.PHONY: release-check
+release-check: ## run every suite on a clone of HEAD, in parts of under an hour, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and six hours)
+	@.ci/release-check $(PARTS)

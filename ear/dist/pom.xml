@@ -25,6 +25,7 @@
     <runtime.programs>lib/runtime/bin/**,lib/runtime/lib/jspawnhelper</runtime.programs>
     <tested.version>${dist.version}</tested.version>
     <tested.arch>all</tested.arch>
+    <untested.tag>runtime</untested.tag>
   </properties>
 
   <dependencies>
@@ -224,6 +225,7 @@
           <includes>
             <include>**/ArchiveIT.java</include>
           </includes>
+          <excludedGroups>${untested.tag}</excludedGroups>
           <systemPropertyVariables>
             <waggle.dist.version>${tested.version}</waggle.dist.version>
             <waggle.dist.arch>${tested.arch}</waggle.dist.arch>
@@ -250,6 +252,7 @@
         <runtime.name>waggle-${runtime.version}-${runtime.arch}</runtime.name>
         <tested.version>${runtime.version}</tested.version>
         <tested.arch>${runtime.arch}</tested.arch>
+        <untested.tag>unused</untested.tag>
       </properties>
       <build>
         <plugins>

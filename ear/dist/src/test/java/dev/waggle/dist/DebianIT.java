@@ -239,8 +239,8 @@ class DebianIT {
 
   @Test
   @Order(7)
+  @Tag("runtime")
   void the_two_packages_replace_each_other_and_stop_no_container() {
-    assumeTrue(Shell.OWN_JAVA, "needs a build with JDK 25");
     String java = "readlink /proc/$(systemctl show -P MainPID waggle)/exe";
     machine.upload(
         Shell.built("waggle_" + System.getProperty("waggle.dist.any") + "_all.deb"), "any.deb");

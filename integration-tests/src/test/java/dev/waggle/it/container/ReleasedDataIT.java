@@ -117,6 +117,41 @@ class ReleasedDataIT {
     assertThat(data.resolve("history")).isDirectoryNotContaining("glob:**.damaged-*");
   }
 
+  /** The file is that of {@code KeptBackupsTest}. */
+  @Test
+  void the_backup_of_0_2_is_restored_on_a_new_machine() throws Exception {
+    Hosts.assumePossible();
+    String version = "268f6a9";
+    Path backup = dir.resolve("swarm.bak");
+    String kept = "/dev/waggle/manager/app/backup/268f6a9.backup";
+    try (InputStream in = ReleasedDataIT.class.getResourceAsStream(kept)) {
+      Files.copy(Objects.requireNonNull(in, kept), backup);
+    }
+    Path passphrase = Files.writeString(dir.resolve("passphrase"), "released data\n");
+    Path data = dir.resolve("waggle");
+    start("node", "--data-dir", data.toString(), "--runtime", "process");
+    UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));
+    answer(api, "/info");
+
+    ProcessBuilder restore =
+        NodeProcess.builder(
+            "restore",
+            backup.toString(),
+            "--passphrase-file=" + passphrase,
+            "--advertise-addr=" + ADDRESS,
+            "--data-dir=" + data);
+    new Command(restore.command(), restore.environment()).run(PATIENCE).required();
+
+    for (String kind : List.of("services", "secrets", "configs", "networks")) {
+      assertThat(comparable(answer(api, "/" + kind), true))
+          .as(kind)
+          .isEqualTo(comparable(stored(version, kind), true));
+    }
+    assertThat(specs(answer(api, "/nodes"))).containsAllEntriesOf(specs(stored(version, "nodes")));
+    assertThat(api.send("POST", "/configs/create", "{\"Name\":\"new\",\"Data\":\"eA==\"}").status())
+        .isEqualTo(201);
+  }
+
   private void assertAllThere(UnixHttp api, String version, Instant stored, boolean networks)
       throws IOException {
     for (String kind : List.of("services", "secrets", "configs", "swarm")) {
