@@ -4,6 +4,7 @@ import dev.waggle.manager.core.history.HistoryLine;
 import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.model.policy.Label;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.time.Instant;
@@ -67,7 +68,9 @@ final class HistoryDatabase implements AutoCloseable {
             as bigint) end)
       from history where %s group by swarm_id, epoch_nonce""";
 
-  private static final String ASKED = "asked_by is not null";
+  /** A policy signs its rows, too, and one cron job can write thousands a day. */
+  private static final String ASKED =
+      "asked_by is not null and asked_by not like '" + Label.PREFIX + "%'";
 
   private static final String KEEP_HIGHEST_NOTE =
       """

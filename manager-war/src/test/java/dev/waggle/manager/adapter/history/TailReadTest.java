@@ -13,6 +13,7 @@ import dev.waggle.manager.core.history.HistoryTail;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.policy.Label;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -148,5 +149,18 @@ class TailReadTest {
         .map(row -> row.facts().name().orElseThrow())
         .containsExactlyInAnyOrder("b", "c", "f", "g");
     assertThat(Backwards.from(database, LINE, 99)).toIterable().hasSize(2);
+  }
+
+  @Test
+  void runs_of_a_cron_job_do_not_push_out_what_a_person_did() {
+    write(log.putBy("uid 0", service("a").build()));
+    Stream.of("b", "c", "d", "e", "f")
+        .forEach(each -> write(log.putBy(Label.CRON.key(), service(each).build())));
+    database.prune(4, Instant.EPOCH);
+
+    HistoryCursor end = new HistoryCursor(LINE.epoch(), 99, HistoryTail.WHOLE_ENTRY);
+    assertThat(database.page(HistoryQuery.allBefore(LINE.swarm().value(), end)).rows())
+        .map(row -> row.facts().name().orElseThrow())
+        .containsExactlyInAnyOrder("a", "d", "e", "f");
   }
 }
