@@ -161,15 +161,16 @@ final class EngineImages implements ImageStore {
     if (loaded || !names.stream().map(ImageReference::key).allMatch(removal.keys()::contains)) {
       return Result.HELD;
     }
-    List<String> containers =
+    List<JsonNode> containers =
         questions.allContainers().stream()
             .filter(listed -> listed.path("ImageID").asText("").equals(removal.id()))
-            .map(EngineAnswers::id)
             .toList();
-    if (!removal.ended().containsAll(containers)) {
+    List<String> ids = containers.stream().map(EngineAnswers::id).toList();
+    if (!removal.ended().containsAll(ids)
+        || containers.stream().anyMatch(EngineImages::hasAnonymousVolume)) {
       return Result.HELD;
     }
-    containers.forEach(id -> delete(client.removeContainerCmd(id)));
+    ids.forEach(id -> delete(client.removeContainerCmd(id)));
     for (String name : names.isEmpty() ? List.of(removal.id()) : names) {
       // A build may have taken the tag meanwhile.
       if (questions.image(name).map(EngineAnswers::id).equals(Optional.of(removal.id()))) {
@@ -181,6 +182,14 @@ final class EngineImages implements ImageStore {
     }
     LOG.log(Level.INFO, "removed the unused image {0} {1}", removal.id(), names);
     return Result.REMOVED;
+  }
+
+  /** Clean-up removes no volume, and without its container nothing ever would. */
+  private static boolean hasAnonymousVolume(JsonNode container) {
+    return container
+        .path("Mounts")
+        .valueStream()
+        .anyMatch(mount -> mount.path("Name").asText("").matches("[0-9a-f]{64}"));
   }
 
   private static void delete(SyncDockerCmd<?> command) {

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CleanupEngineIT {
   private static final int PORT = 5000;
   private static final String APP = "127.0.0.1:" + PORT + "/app";
+  private static final String WITH_VOLUME = "with-volume";
 
   private final ImageSweeper sweeper = new ImageSweeper(ImageNotes.NONE, 0);
   private final Map<TaskId, LocalTask> tasks = new TreeMap<>();
@@ -110,6 +111,8 @@ class CleanupEngineIT {
     Build used = published("used");
     ended(APP + ":used");
     sh("docker create --name mine $APP:used none");
+    Build withVolume = published(WITH_VOLUME);
+    ended(APP + ":" + WITH_VOLUME);
     String volumes = sh("docker volume ls -q | sort");
     assertThat(images()).contains(tagged.id(), pinned.id(), both.id(), former.id());
 
@@ -117,9 +120,10 @@ class CleanupEngineIT {
 
     assertThat(images())
         .doesNotContain(tagged.id(), pinned.id(), both.id(), former.id())
-        .contains(newer.id(), byHand.id(), nameless.id(), retagged.id(), used.id());
+        .contains(
+            newer.id(), byHand.id(), nameless.id(), retagged.id(), used.id(), withVolume.id());
     sh("docker image inspect $APP $APP:by-hand $APP:mine $APP:used " + LocalDockerd.IMAGE);
-    assertThat(sh("docker ps -aq").lines()).hasSize(7);
+    assertThat(sh("docker ps -aq").lines()).hasSize(8);
     assertThat(sh("docker volume ls -q | sort")).isNotEmpty().isEqualTo(volumes);
 
     sh("docker rm mine");
@@ -175,8 +179,8 @@ class CleanupEngineIT {
   private Build pushed(String tag) throws Exception {
     return new Build(
         sh(
-            "echo %1$s >file; tar -c file | docker import -c 'VOLUME /data' - $APP:%1$s"
-                .formatted(tag)),
+            "echo %1$s >file; tar -c file | docker import -c '%2$s /data' - $APP:%1$s"
+                .formatted(tag, tag.equals(WITH_VOLUME) ? "VOLUME" : "WORKDIR")),
         sh("docker push $APP:" + tag + " | grep -o 'sha256:[0-9a-f]*'"));
   }
 
