@@ -142,4 +142,19 @@ class LoadLimitsTest {
         .allSatisfy(
             folder -> assertThat(folder.notes()).contains("500 networks, secrets and configs"));
   }
+
+  @Test
+  void the_templates_of_all_services_are_counted_together() {
+    String loop = "  s#: {image: a, environment: {A: '{{range 100000}}{{1}}{{end}}'}}\n";
+    assertThat(Folder.of("services:\n" + times(1, loop)).notes()).isEmpty();
+    assertThat(Folder.of("services:\n" + times(200, loop)).notes())
+        .contains("the templates of all services");
+  }
+
+  @Test
+  void each_service_of_the_largest_stack_can_have_many_usual_templates() {
+    String env = times(50, "A#: '{{.Service.Name}}-{{.Task.Slot}}.{{.Node.Hostname}}',");
+    String services = times(200, "  s#: {image: a, environment: *env}\n");
+    assertThat(Folder.of("x-env: &env {" + env + "}\nservices:\n" + services).notes()).isEmpty();
+  }
 }

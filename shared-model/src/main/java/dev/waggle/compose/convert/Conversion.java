@@ -13,6 +13,7 @@ final class Conversion {
   private static final long MOST_BYTES = 4 << 20;
 
   private static final int MOST_OBJECTS = 500;
+  private static final long MOST_STEPS = 1_000_000;
   private static final int BYTES_OF_A_VALUE = 32;
 
   /** An item can be the short form of a mapping. */
@@ -23,6 +24,7 @@ final class Conversion {
   final Value root;
   private long spent;
   private int objects;
+  private long steps;
 
   Conversion(Project project) {
     this.project = project;
@@ -94,6 +96,16 @@ final class Conversion {
       throw new LoadException(
           definition.node(),
           "a stack can create " + MOST_OBJECTS + " networks, secrets and configs: split it");
+    }
+  }
+
+  /** Counts the work of a service's templates: the leader validates all services in one round. */
+  void countSteps(Value service, long more) {
+    steps += more;
+    if (steps > MOST_STEPS) {
+      throw new LoadException(
+          service.node(),
+          "the templates of all services take over 1,000,000 steps: use fewer loops, or split the stack");
     }
   }
 

@@ -46,6 +46,7 @@ record Refusals(Conversion stack) {
       """;
 
   void service(Value service, ServiceSpec spec) {
+    stack.countSteps(service, SpecValidator.templateSteps(spec));
     ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
     // The image is checked already, and the manager fills in the ids.
     Optional<String> id = Optional.of("id");

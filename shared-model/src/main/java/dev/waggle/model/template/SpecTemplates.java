@@ -43,18 +43,30 @@ public final class SpecTemplates {
    * @throws TemplateException with Docker's words for the first that cannot be
    */
   public static ContainerSpec expanded(ContainerSpec container, TemplateScope scope) {
+    return new SpecTemplates(scope).all(container);
+  }
+
+  /** The steps that its templates take, up to the first that fails. */
+  public static long steps(ContainerSpec container, TemplateScope scope) {
     SpecTemplates templates = new SpecTemplates(scope);
+    try {
+      templates.all(container);
+    } catch (TemplateException e) {
+      // Validation reports it.
+    }
+    return Work.MOST_STEPS - templates.work.stepsLeft();
+  }
+
+  private ContainerSpec all(ContainerSpec container) {
     ContainerSpec result = container;
     if (container.env().isPresent()) {
-      result = result.withEnv(container.env().get().stream().map(templates::variable).toList());
+      result = result.withEnv(container.env().get().stream().map(this::variable).toList());
     }
     if (container.mounts().isPresent()) {
-      result = result.withMounts(container.mounts().get().stream().map(templates::mount).toList());
+      result = result.withMounts(container.mounts().get().stream().map(this::mount).toList());
     }
     if (container.hostname().isPresent()) {
-      result =
-          result.withHostname(
-              templates.text(container.hostname().get(), "expanding hostname failed: "));
+      result = result.withHostname(text(container.hostname().get(), "expanding hostname failed: "));
     }
     return result;
   }

@@ -39,6 +39,10 @@ final class Work {
     }
   }
 
+  long stepsLeft() {
+    return Math.max(0, left) / BYTES_PER_STEP;
+  }
+
   void descend(int levels) {
     depth += levels;
     if (depth > MOST_DEPTH) {

@@ -62,6 +62,10 @@ final class ContainerRules {
         () -> container.healthcheck().flatMap(ContainerRules::health));
   }
 
+  static long templateSteps(ContainerSpec container) {
+    return SpecTemplates.steps(container, ANYBODY);
+  }
+
   private static Optional<Violation> secrets(List<SecretReference> references) {
     Map<String, String> targets = new HashMap<>();
     for (SecretReference r : references) {

@@ -41,6 +41,11 @@ public final class SpecValidator {
     return first(() -> ServiceConversion.fault(spec), () -> ServiceRules.fault(spec));
   }
 
+  /** The steps that {@link #service} spends on templates. */
+  public static long templateSteps(ServiceSpec spec) {
+    return ContainerRules.templateSteps(spec.taskTemplateOrEmpty().containerOrEmpty());
+  }
+
   /** A node. */
   public static Optional<Violation> node(NodeSpec spec) {
     String role = spec.role().orElse("");
