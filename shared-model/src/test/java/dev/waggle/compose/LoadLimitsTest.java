@@ -7,6 +7,7 @@ import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -156,5 +157,17 @@ class LoadLimitsTest {
     String env = times(50, "A#: '{{.Service.Name}}-{{.Task.Slot}}.{{.Node.Hostname}}',");
     String services = times(200, "  s#: {image: a, environment: *env}\n");
     assertThat(Folder.of("x-env: &env {" + env + "}\nservices:\n" + services).notes()).isEmpty();
+  }
+
+  @Test
+  void a_name_that_no_manager_takes_is_refused_as_the_stack_s_fault() {
+    Folder folder = Folder.of("services: {a: {image: a}}\nnetworks: {default: {name: n}}");
+    Function<String, List<Note>> notes =
+        name ->
+            ComposeLoader.load(Optional.of(name), folder.dialect, folder.request, folder).notes();
+    assertThat(notes.apply("n".repeat(61))).isEmpty();
+    assertThat(List.of("n".repeat(62), "my.shop"))
+        .allSatisfy(
+            name -> assertThat(notes.apply(name)).singleElement().asString().contains("up to 61"));
   }
 }

@@ -10,6 +10,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.Supply;
 import java.util.ArrayList;
@@ -73,9 +74,9 @@ public final class ProjectLoader implements Project.Reader {
     if (reading.usage.incomplete) {
       return Optional.empty();
     }
-    if (!name.matches("[A-Za-z0-9][\\w.-]{0,62}")) {
-      throw new LoadException(
-          NOWHERE, "give the stack a name of at most 63 letters, digits, - and _");
+    Optional<String> fault = StackName.fault(name);
+    if (fault.isPresent()) {
+      throw new LoadException(NOWHERE, fault.get());
     }
     root.put("services", root.get("services").orElseGet(() -> Node.at(files.get(0), 0)));
     Set<Node> unused = payloadsInUse(root);

@@ -19,26 +19,22 @@ import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.StackContent;
+import dev.waggle.model.stack.StackName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The objects that carry a stack's label, and its revisions. */
 public record Stack(ClusterState state, String name) {
-  private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][\\w-]{0,60}");
-
   /** The stack, which need not exist. */
   public static Verdict<Stack> named(ClusterState state, String name) {
-    return NAME.matcher(name).matches()
-        ? Verdict.accepted(new Stack(state, name))
-        : Verdict.refused(
-            Rejection.badParameter(
-                "invalid stack name: use up to 61 letters, digits, - and _, beginning with a letter or digit"));
+    return StackName.fault(name)
+        .map(why -> Verdict.<Stack>refused(Rejection.badParameter(why)))
+        .orElseGet(() -> Verdict.accepted(new Stack(state, name)));
   }
 
   public static Verdict<Stack> existing(ClusterState state, String name) {
