@@ -18,13 +18,18 @@ public record ServiceUpdate(
   /** Whose stored credentials are used when none are sent. */
   public enum AuthFrom {
     SPEC,
-    PREVIOUS_SPEC;
+    PREVIOUS_SPEC,
+
+    /** Only those for the registry of the new image. Docker's API cannot ask for this. */
+    SAME_REGISTRY;
 
     /** The stored credentials with which the service gets that spec. */
     public Optional<String> of(Service service, ServiceSpec next) {
-      return this == SPEC
-          ? RegistryLogin.forNext(service, next)
-          : RegistryLogin.forPrevious(service);
+      return switch (this) {
+        case SPEC -> RegistryLogin.forNext(service, next);
+        case PREVIOUS_SPEC -> RegistryLogin.forPrevious(service);
+        case SAME_REGISTRY -> RegistryLogin.forRegistryOf(service, next);
+      };
     }
   }
 

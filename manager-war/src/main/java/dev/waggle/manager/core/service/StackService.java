@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class StackService {
   private StackService() {}
 
-  /** Creates or updates it, with the credentials that it has. */
+  /** Creates or updates it, with the credentials that it has for its image's registry. */
   public static Verdict<ServiceId> forward(Draft draft, ServiceSpec spec, DecisionContext context) {
     return draft
         .state()
@@ -33,7 +33,7 @@ public final class StackService {
                         old.version().index(),
                         spec,
                         Optional.empty(),
-                        ServiceUpdate.AuthFrom.SPEC)))
+                        ServiceUpdate.AuthFrom.SAME_REGISTRY)))
         .orElseGet(() -> ServiceCommands.create(spec, Optional.empty()))
         .decide(draft, context);
   }

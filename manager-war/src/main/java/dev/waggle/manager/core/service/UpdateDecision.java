@@ -58,7 +58,7 @@ record UpdateDecision(String reference, ServiceUpdate update) implements Command
 
   private Optional<Rejection> previousCredentials(Service service) {
     boolean there =
-        update.authFrom() == AuthFrom.SPEC
+        update.authFrom() != AuthFrom.PREVIOUS_SPEC
             || update.registryAuth().isPresent()
             || service.previousSpec().isPresent();
     return UpdateChecks.refuseUnless(

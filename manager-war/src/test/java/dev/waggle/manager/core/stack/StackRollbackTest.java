@@ -240,6 +240,26 @@ class StackRollbackTest {
   }
 
   @Test
+  void a_login_does_not_follow_the_image_to_another_registry_and_returns_with_it() {
+    shop.rollOut(FILE.replace("db:1", "own.test/db:1"));
+    Service db = world.stored("shop_db");
+    world.submit(
+        ServiceCommands.update(
+            "shop_db",
+            new ServiceUpdate(
+                db.version().index(),
+                db.spec(),
+                Optional.of("login"),
+                ServiceUpdate.AuthFrom.SPEC)));
+    shop.rollOut(FILE.replace("db:1", "own.test/other:2"));
+    assertThat(world.stored("shop_db").bookkeeping().registryAuth()).contains("login");
+    shop.rollOut(FILE.replace("db:1", "foreign.test/db:3"));
+    assertThat(world.stored("shop_db").bookkeeping().registryAuth()).isEmpty();
+    shop.rollBack();
+    assertThat(world.stored("shop_db").bookkeeping().registryAuth()).contains("login");
+  }
+
+  @Test
   void the_history_has_one_row_for_each_deploy_and_rollback() {
     shop.rollOut(FILE);
     shop.rollOut(FILE.replace("web:1", "web:2"));
