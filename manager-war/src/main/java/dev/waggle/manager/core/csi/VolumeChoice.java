@@ -15,6 +15,7 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.Sharing;
+import dev.waggle.model.task.Credentials;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,9 +46,9 @@ public final class VolumeChoice {
     }
   }
 
-  /** Why the task cannot have them all. */
+  /** Why the task cannot have them all. Viewers read it, and it may quote a plugin. */
   public Optional<String> obstacle() {
-    return obstacle;
+    return obstacle.map(Credentials::without);
   }
 
   /** Writes the task's claims, and returns it with its volumes. Only without an obstacle. */

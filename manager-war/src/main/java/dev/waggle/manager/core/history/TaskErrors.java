@@ -12,6 +12,7 @@ import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.task.CheckOutput;
+import dev.waggle.model.task.Credentials;
 import dev.waggle.model.task.PayloadErrors;
 import java.util.Comparator;
 import java.util.List;
@@ -45,18 +46,7 @@ public final class TaskErrors {
   /** Go's {@code exec: "x": stat x: no such file} repeats the command without quotes. */
   private static final Pattern STAT = Pattern.compile("(?s)(\": stat ).*(: [^:]*)$");
 
-  /**
-   * The options of a mount that failed. They may be those of a volume that no spec describes. The
-   * system's reason and the exit code behind them stay.
-   */
-  private static final Pattern MOUNT_DATA =
-      Pattern.compile("(?s)(, data: ).*?((?:: [a-z][a-z /]*)?(?:: exit code -?\\d+)?)$");
-
-  private static final Pattern URL_USER = Pattern.compile("(//)[^/\\s]*:[^/\\s]*(@)");
-  private static final String VALUE = "=(?:[^\\s\":]|:(?=\\S))++";
-  private static final Pattern PASSWORD =
-      Pattern.compile("(?i)(pass(?:word|wd|phrase)?|pwd|secret|token|key)" + VALUE);
-  private static final Pattern ANY_VALUE = Pattern.compile("(?<=\\S)" + VALUE);
+  private static final Pattern ANY_VALUE = Pattern.compile("(?<=\\S)" + Credentials.VALUE);
 
   /** So much of a value proves that it is quoted, also where the error is cut before its end. */
   private static final int BEGINNING = 16;
@@ -88,7 +78,8 @@ public final class TaskErrors {
     if (isPlain(message)) {
       return message;
     }
-    String text = STAT.matcher(withoutCredentials(message)).replaceFirst("$1" + MORE + "$2");
+    String text =
+        STAT.matcher(Credentials.withoutUnnamed(message)).replaceFirst("$1" + MORE + "$2");
     text = QUOTED.matcher(text).replaceAll('"' + MORE + '"');
     return ANY_VALUE.matcher(text).replaceAll("=" + MORE);
   }
@@ -121,11 +112,6 @@ public final class TaskErrors {
         && !text.contains(", data: ");
   }
 
-  private static String withoutCredentials(String error) {
-    String text = MOUNT_DATA.matcher(error).replaceFirst("$1" + MORE + "$2");
-    return URL_USER.matcher(text).replaceAll("$1" + MORE + "$2");
-  }
-
   /** The task's error for viewers, to be stored where it outlasts the task and its spec. */
   public static String toKeep(ClusterState state, Task failed) {
     String err = CheckOutput.without(failed.status().err().orElse(""));
@@ -147,7 +133,7 @@ public final class TaskErrors {
     if (isPlain(text)) {
       return text;
     }
-    text = PASSWORD.matcher(withoutCredentials(text)).replaceAll("$1=" + MORE);
+    text = Credentials.without(text);
     return QUOTED
         .matcher(text)
         .replaceAll(quoted -> mayBeOfAValue(quoted.group(), values) ? '"' + MORE + '"' : "$0");

@@ -18,6 +18,8 @@ import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.query.VolumeList;
 import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.manager.core.view.Views;
 import dev.waggle.manager.core.view.survey.Facts;
 import dev.waggle.manager.core.view.survey.Survey;
 import dev.waggle.model.api.VolumeCreateRequest;
@@ -77,6 +79,25 @@ class ClusterVolumesTest {
     availability("new", "pause");
     assertThat(waits("c")).contains("has the availability pause");
     assertThat(waits("a")).isEmpty();
+  }
+
+  @Test
+  void a_viewer_reads_no_password_that_a_plugin_quotes() {
+    create("data", "single", "none");
+    NodeId node = controller("data");
+    String said = "CreateVolume: POST https://admin:sesame@nas.test/api?token=hunter2 is refused";
+    VolumeOrder order = VolumeOrders.of(world.state(), node).get(0);
+    run(VolumeOutcomes.store(node, List.of(VolumeOutcome.failed(order, said))));
+    service("db", 1, "data");
+    Views views = new Views(world.state(), Facts.NONE);
+    assertThat(
+            List.of(
+                views.explain("db").toString(),
+                views.answer(ViewQuery.parse("services/db", Map.of())).toString(),
+                waits("db"))) // a plan quotes it
+        .allSatisfy(
+            text -> assertThat(text).contains("nas.test").doesNotContain("sesame", "hunter2"));
+    assertThat(VolumeTroubles.of(world.state(), volume("data"))).contains(said);
   }
 
   @Test
