@@ -2,6 +2,7 @@ package dev.waggle.manager.core.stack;
 
 import dev.waggle.manager.core.forecast.SpecDifference;
 import dev.waggle.manager.core.orchestrator.SpecEquivalence;
+import dev.waggle.manager.core.view.survey.Texts;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.policy.Labels;
@@ -154,10 +155,8 @@ final class StackFields {
     return changed.isEmpty() ? Stream.of(whole) : changed.stream();
   }
 
-  /** {@code NAME:value}, written for {@code NAME=value}, has its value in the key. */
   private static String shown(Field whole, String key) {
-    return Printable.cut(
-        whole.name().matches("Env|.*Labels") ? key.replaceFirst("(?s)[:\\s].*", "…") : key, 100);
+    return Printable.cut(whole.name().matches("Env|.*Labels") ? Texts.key(key) : key, 100);
   }
 
   private static Action action(boolean was, boolean is) {

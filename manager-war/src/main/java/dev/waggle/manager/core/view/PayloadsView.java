@@ -65,7 +65,9 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
         use.meta().version().index(),
         use.stack(),
         use.health(),
-        Texts.names(use.labels().stream().filter(name -> !name.equals(Texts.STACK)), LABELS),
+        Texts.names(
+            use.labels().stream().filter(name -> !name.equals(Texts.STACK)).map(Texts::key),
+            LABELS),
         Some.of(use.services().stream().map(Service::name)),
         use.text(),
         use.bytes(),

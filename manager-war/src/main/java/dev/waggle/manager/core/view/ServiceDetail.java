@@ -87,9 +87,10 @@ public record ServiceDetail(
         service.createdAt(),
         facts(service),
         Texts.names(
-            container.env().orElse(List.of()).stream().map(variable -> variable.split("=", 2)[0]),
+            container.env().orElse(List.of()).stream()
+                .map(variable -> Texts.key(variable.split("=", 2)[0])),
             MOST),
-        Texts.names(service.spec().labelsOrEmpty().keySet().stream(), MOST),
+        Texts.names(service.spec().labelsOrEmpty().keySet().stream().map(Texts::key), MOST),
         refs(
             survey.networks().stream()
                 .filter(one -> isAmong(service, one.services()))

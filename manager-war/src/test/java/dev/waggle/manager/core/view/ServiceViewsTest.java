@@ -58,6 +58,20 @@ class ServiceViewsTest {
   }
 
   @Test
+  void a_value_behind_a_colon_or_a_blank_is_not_shown_as_a_name() {
+    List<String> env = List.of("MODE=fast", "PASSWORD:sesame", "TOKEN c2VzYW1l==");
+    Service built =
+        service("web")
+            .task(task -> task.withContainerSpec(task.containerOrEmpty().withEnv(Optional.of(env))))
+            .build();
+    Service web = built.withSpec(built.spec().withLabels(Map.of("auth: sesame", "")));
+
+    ServiceDetail shown = web(clusterWith(() -> Stream.of(web))).detail();
+    assertThat(shown.environment()).containsExactly("MODE", "PASSWORD…", "TOKEN…");
+    assertThat(shown.labels()).containsExactly("auth…");
+  }
+
+  @Test
   void a_task_that_waits_for_its_restart_shows_the_error_before_it() {
     ServiceView web =
         web(

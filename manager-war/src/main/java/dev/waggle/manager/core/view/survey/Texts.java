@@ -12,6 +12,7 @@ import dev.waggle.model.task.Failures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Users' texts as views show them: short, and without what a viewer must not read. */
@@ -22,6 +23,8 @@ public final class Texts {
   private static final int LONGEST_ERROR = 600;
 
   public static final String STACK = "com.docker.stack.namespace";
+
+  private static final Pattern VALUE_IN_KEY = Pattern.compile("(?s)[:\\s].*");
 
   private Texts() {}
 
@@ -36,6 +39,14 @@ public final class Texts {
   /** The one label whose value is shown. */
   static Optional<String> stack(Map<String, String> labels) {
     return Optional.ofNullable(labels.get(STACK)).filter(name -> !name.isEmpty()).map(Texts::cut);
+  }
+
+  /**
+   * The key of a variable or label. {@code NAME:value}, written for {@code NAME=value}, has its
+   * value in the key.
+   */
+  public static String key(String key) {
+    return VALUE_IN_KEY.matcher(key).replaceFirst(Printable.MORE);
   }
 
   /** The first names of a set of labels or variables, sorted. */
