@@ -25,6 +25,10 @@ const inUse = ({ UsedBy, Text, Labels }) =>
     : "";
 
 /** @param {Payload} row */
+const driven = ({ Driver }) =>
+  Driver ? "A driver has its value. Change it there, then restart the services that use it." : "";
+
+/** @param {Payload} row */
 const labels = ({ Labels }) => Labels.filter((label) => label !== STACK_LABEL);
 
 /** @param {Kind} kind @param {Payload} row */
@@ -56,7 +60,7 @@ function columns(kind) {
       actions: true,
       size: "m",
       cell: (row) =>
-        html`${action("Replace", () => replace(kind, row), { role, quiet: true, of: row.Name })}
+        html`${action("Replace", () => replace(kind, row), { role, quiet: true, of: row.Name, off: driven(row) })}
         ${action("Remove", () => remove(kind, row), { role, quiet: true, of: row.Name, off: inUse(row) })}`,
     },
   ];

@@ -23,6 +23,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
    *
    * @param labels their names, without the one of the stack
    * @param bytes the size of a config
+   * @param driver of a secret whose value a plugin has, so that it cannot be replaced
    */
   public record Row(
       String id,
@@ -34,6 +35,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
       Some usedBy,
       String text,
       Optional<Long> bytes,
+      Optional<String> driver,
       Instant created,
       Instant changed) {}
 
@@ -71,6 +73,7 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
         Some.of(use.services().stream().map(Service::name)),
         use.text(),
         use.bytes(),
+        use.driver().map(Texts::cut),
         use.meta().createdAt(),
         use.meta().updatedAt());
   }

@@ -4,6 +4,8 @@ import static dev.waggle.manager.core.view.Viewing.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.payload.ConfigCommands;
 import dev.waggle.manager.core.payload.SecretCommands;
@@ -140,6 +142,18 @@ class StackViewsTest {
     assertThat(view(swarm.state(), "secrets", PayloadsView.class).rows())
         .extracting(row -> row.usedBy().names())
         .containsExactly(List.of("shop_web"));
+  }
+
+  @Test
+  void a_secret_shows_its_driver_so_that_no_page_offers_to_replace_it() {
+    String spec =
+        "{\"Name\":\"db\",\"Driver\":{\"Name\":\"vault\",\"Options\":{\"key\":\"hush\"}}}";
+    CommandRunner runner = new CommandRunner(Clusters.cluster().format(Cluster.FORMAT));
+    runner.done(SecretCommands.create(EngineJson.api().fromJson(spec, SecretSpec.class)));
+
+    assertThat(EngineJson.api().toJson(view(runner.state(), "secrets", PayloadsView.class)))
+        .contains("\"Driver\":\"vault\"")
+        .doesNotContain(MARK);
   }
 
   @Test

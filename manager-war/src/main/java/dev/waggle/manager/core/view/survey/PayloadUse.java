@@ -37,6 +37,7 @@ public record PayloadUse(
     Optional<String> stack,
     Set<String> labels,
     Optional<Long> bytes,
+    Optional<String> driver,
     List<Service> services,
     boolean ofVolume) {
 
@@ -115,6 +116,7 @@ public record PayloadUse(
         Texts.stack(labels),
         labels.keySet(),
         bytes,
+        spec.driverName(),
         services,
         ofVolume);
   }
