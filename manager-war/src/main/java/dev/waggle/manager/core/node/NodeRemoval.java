@@ -8,10 +8,13 @@ import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
@@ -57,7 +60,22 @@ final class NodeRemoval {
       return Optional.of(
           Rejection.failedPrecondition("node " + node.id() + " is not down and can't be removed"));
     }
-    return Optional.empty();
+    return force ? Optional.empty() : pinned(node);
+  }
+
+  /** A machine that has joined anew, or an old manager after a restore, still has its data. */
+  private static Optional<Rejection> pinned(Node node) {
+    return Optional.of(Labels.pins(node.spec()))
+        .filter(volumes -> !volumes.isEmpty())
+        .map(
+            volumes ->
+                Rejection.failedPrecondition(
+                    "node %s has the pinned %s %s: without it tasks start elsewhere, with empty volumes. Scale their services to 0 and move each label %sNAME to the node with the data, or give the data up with --force"
+                        .formatted(
+                            node.displayName(),
+                            Words.plural(volumes.size(), "volume"),
+                            Words.names(volumes),
+                            Label.PIN.key())));
   }
 
   private static Cluster refusing(Cluster cluster, Node node, DecisionContext context) {

@@ -132,6 +132,33 @@ class VolumePinnerTest {
   }
 
   @Test
+  void only_force_removes_the_node_of_a_volume() {
+    run(DB);
+    world.set("n1", NodeState.DOWN);
+
+    assertThatThrownBy(() -> world.submit(NodeCommands.remove("n1", false)))
+        .hasMessageContainingAll("n1 has the pinned volume data", "dev.waggle.volume.", "--force");
+
+    world.submit(NodeCommands.remove("n1", true));
+    world.pass(10);
+    assertThat(world.nodesOf("db")).containsExactly("n2");
+  }
+
+  @Test
+  void a_node_whose_pin_has_moved_is_removed_without_force() {
+    run(DB);
+    world.set("n1", NodeState.DOWN);
+    world.scale("db", 0);
+    world.label("n1", Map.of());
+    world.label("n3", PIN);
+
+    world.submit(NodeCommands.remove("n1", false));
+    run(DB);
+
+    assertThat(world.nodesOf("db")).containsExactly("n3");
+  }
+
+  @Test
   void a_service_that_has_one_name_on_several_nodes_is_refused() {
     run(spec(mounting(service("db").replicas(2), "data")));
     assertThatThrownBy(() -> world.deploy(DB))
