@@ -48,7 +48,9 @@ public final class StackService {
                 .decide(draft, context);
     return verdict.then(
         id -> {
-          Service written = draft.state().services().get(id).orElseThrow();
+          Service sent = draft.state().services().get(id).orElseThrow();
+          Service written = before.map(old -> SpecChange.stillPinned(old, sent)).orElse(sent);
+          draft.put(written);
           if (written.spec().isJob() && written.cron().isEmpty()) {
             closeRun(
                 draft,

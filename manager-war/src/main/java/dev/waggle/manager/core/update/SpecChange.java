@@ -172,12 +172,10 @@ public final class SpecChange {
    */
   public static Service asRollback(Service before, Service changed, DecisionContext context) {
     Service.Bookkeeping kept = changed.bookkeeping();
-    return stillPinned(
-        before,
-        changed
-            .withUpdateStatus(requestedRollback(context))
-            .withBookkeeping(
-                kept.withPolicy(kept.policy().map(policy -> policy.withHold(before.hold())))));
+    return changed
+        .withUpdateStatus(requestedRollback(context))
+        .withBookkeeping(
+            kept.withPolicy(kept.policy().map(policy -> policy.withHold(before.hold()))));
   }
 
   /** With nothing to go back to. */
@@ -192,7 +190,7 @@ public final class SpecChange {
   }
 
   /** Only a client that sends a spec without the label may part a task from its data. */
-  private static Service stillPinned(Service before, Service back) {
+  public static Service stillPinned(Service before, Service back) {
     return before.policies().pinned()
         ? back.withPolicyState(
             kept ->

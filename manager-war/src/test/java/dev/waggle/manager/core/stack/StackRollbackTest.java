@@ -25,6 +25,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StackRollbackTest {
   private final Shop shop = new Shop();
@@ -272,5 +274,36 @@ class StackRollbackTest {
                 .filter(row -> row.type().equals("stack"))
                 .map(row -> row.facts().message().orElseThrow()))
         .containsExactly("revision 1", "revision 2", "revision 3, as 1 was");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "dev.waggle.cron: manual"})
+  void a_job_stays_with_its_volume(String schedule) {
+    String file =
+        """
+        services:
+          backup:
+            image: backup:1
+            volumes: ["data:/data"]
+            deploy:
+              mode: replicated-job
+              labels:
+                team: shop
+                %s
+                #pin
+        volumes: {data: {}}
+        """
+            .formatted(schedule);
+    shop.rollOut(file);
+    shop.rollOut(file.replace("#pin", "dev.waggle.volumes: pinned"));
+    world.force("shop_backup");
+    world.pass(3);
+    assertThat(world.running("shop_backup")).hasSize(1);
+
+    shop.rollBack();
+
+    assertThat(world.stored("shop_backup").spec().labelsOrEmpty())
+        .doesNotContainKey("dev.waggle.volumes");
+    assertThat(world.stored("shop_backup").policies().pinned()).isTrue();
   }
 }
