@@ -59,6 +59,17 @@ public final class PolicyAdmission {
     return isStoredSo ? Verdict.accepted(service) : Verdict.refused(refusal.get());
   }
 
+  /** Whether an older version has stored its labels, so that they have no effect. */
+  static boolean isDormant(Service service) {
+    return service.policies().isEmpty() && !Labels.policies(service.spec()).isEmpty();
+  }
+
+  /** Whether a write of the spec that it has would give such labels their effect. */
+  public static boolean awaitsWrite(ClusterState state, Service service) {
+    return isDormant(service)
+        && conflict(state, service, service.spec(), Labels.policies(service.spec())).isEmpty();
+  }
+
   /** Why the policies of that spec contradict the rest of the swarm. */
   public static Optional<Rejection> conflict(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {

@@ -95,12 +95,11 @@ public final class PolicyWarnings {
   /** Also for the answer to a create or update. */
   public static List<String> ofLabels(Service service) {
     ServiceSpec spec = service.spec();
-    boolean dormant = service.policies().isEmpty() && !Labels.policies(spec).isEmpty();
     return Stream.of(
             labels(Labels.faults(spec), spec.labelsOrEmpty()),
             Stream.of(
                     "an older version has stored its dev.waggle labels, and they have no effect. Upgrade all managers, then update the service")
-                .filter(any -> dormant),
+                .filter(any -> PolicyAdmission.isDormant(service)),
             ofRisk(service).stream(),
             ofHeldEndpoint(service).stream())
         .flatMap(some -> some)

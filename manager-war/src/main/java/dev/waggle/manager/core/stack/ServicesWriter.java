@@ -6,6 +6,7 @@ import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.payload.PayloadReferences;
+import dev.waggle.manager.core.policy.PolicyAdmission;
 import dev.waggle.manager.core.query.UsedPayloads;
 import dev.waggle.manager.core.service.StackService;
 import dev.waggle.manager.core.state.ClusterState;
@@ -129,7 +130,13 @@ record ServicesWriter(
             spec.taskTemplate()
                 .map(task -> task.withForceUpdate(stored.taskTemplateOrEmpty().forceUpdate())));
     Stack now = new Stack(state, before.name());
-    return new Step(spec, running, StackFields.of(now.withNames(stored), now.withNames(spec)));
+    List<Field> fields = StackFields.of(now.withNames(stored), now.withNames(spec));
+    if (fields.isEmpty()
+        && wanted.target().isEmpty()
+        && PolicyAdmission.awaitsWrite(state, running.get())) {
+      fields = List.of(StackFields.hidden("Policies", Action.UPDATE));
+    }
+    return new Step(spec, running, fields);
   }
 
   private static ServiceSpec withAutoscaledCount(ServiceSpec spec, Optional<Service> running) {

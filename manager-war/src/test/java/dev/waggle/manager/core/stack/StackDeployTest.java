@@ -26,6 +26,7 @@ import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -330,5 +331,42 @@ class StackDeployTest {
     String check = shop.plan(next).check();
     world.end(world.running("shop_migrate"), TaskState.COMPLETE);
     assertThat(shop.plan(next).check()).isEqualTo(check);
+  }
+
+  @Test
+  void the_same_file_gives_effect_to_labels_that_an_older_leader_has_stored() {
+    String file = asAnOlderLeaderStoresIt(1);
+
+    assertThat(lines(shop.deploy(file).changes())).containsExactly("update shop_db Policies");
+
+    assertThat(world.stored("shop_db").policies().pinned()).isTrue();
+    assertThat(shop.plan(file).changes()).isEmpty();
+  }
+
+  @Test
+  void stored_labels_that_cannot_take_effect_are_no_change() {
+    String file = asAnOlderLeaderStoresIt(2); // the volume is on two nodes
+
+    assertThat(shop.plan(file).changes()).isEmpty();
+  }
+
+  /** Returns the file of a pinned service whose label has no effect. */
+  private String asAnOlderLeaderStoresIt(int replicas) {
+    String file =
+        """
+        services:
+          db:
+            image: db:1
+            volumes: ["data:/data"]
+            deploy: {replicas: %d}
+        volumes: {data: {}}
+        """
+            .formatted(replicas);
+    shop.rollOut(file);
+    Service db = world.stored("shop_db");
+    Map<String, String> labels = new TreeMap<>(db.spec().labelsOrEmpty());
+    labels.put("dev.waggle.volumes", "pinned");
+    world.change(draft -> draft.put(db.withSpec(db.spec().withLabels(labels))));
+    return file.replace("{replicas", "{labels: {dev.waggle.volumes: pinned}, replicas");
   }
 }
