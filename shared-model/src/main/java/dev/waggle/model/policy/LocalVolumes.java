@@ -25,11 +25,22 @@ public final class LocalVolumes {
 
   /** Also an anonymous one, and one whose options name a directory or a disk of the node. */
   public static boolean isLocal(Mount mount) {
-    Optional<Driver> driver = mount.volumeOptions().flatMap(VolumeOptions::driverConfig);
-    String type = driver.flatMap(Driver::options).orElse(Map.of()).getOrDefault("type", "");
-    return mount.kind().equals(Optional.of(MountType.VOLUME))
-        && List.of("", "local").contains(driver.flatMap(Driver::name).orElse(""))
-        && !ELSEWHERE.matcher(type).matches();
+    String type = driver(mount).flatMap(Driver::options).orElse(Map.of()).getOrDefault("type", "");
+    return isVolume(mount) && !isOfPlugin(mount) && !ELSEWHERE.matcher(type).matches();
+  }
+
+  /** Only the plugin knows where the data lies, and whether two nodes may mount it. */
+  public static boolean isOfPlugin(Mount mount) {
+    return isVolume(mount)
+        && !List.of("", "local").contains(driver(mount).flatMap(Driver::name).orElse(""));
+  }
+
+  private static boolean isVolume(Mount mount) {
+    return mount.kind().equals(Optional.of(MountType.VOLUME));
+  }
+
+  private static Optional<Driver> driver(Mount mount) {
+    return mount.volumeOptions().flatMap(VolumeOptions::driverConfig);
   }
 
   /** The names of those that a task in this slot mounts, and that can be pinned. */

@@ -69,6 +69,8 @@ public record Mobility(ClusterState state, Service service) {
     ContainerSpec container = task.containerOrEmpty();
     if (container.mountsOrEmpty().stream().anyMatch(LocalVolumes::isLocal)) {
       return Optional.of("it has a volume on its node's disk");
+    } else if (container.mountsOrEmpty().stream().anyMatch(LocalVolumes::isOfPlugin)) {
+      return Optional.of("it has a plugin's volume, which may stay with its node");
     } else if (container.mountsOrEmpty().stream().anyMatch(Mount::isCluster)) {
       // The new task starts first: it would wait, or take another volume of the group.
       return Optional.of("it has a cluster volume");

@@ -6,6 +6,7 @@ import static dev.waggle.manager.core.policy.Specs.spec;
 import static dev.waggle.manager.core.policy.Specs.startingFirst;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
 import dev.waggle.manager.core.forecast.Plan;
@@ -13,6 +14,7 @@ import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.task.TaskState;
 import java.time.Duration;
 import java.util.Arrays;
@@ -93,6 +95,32 @@ class RebalancerTest {
     world.pass(200);
     assertThat(world.nodesOf("plain")).containsExactly("n1", "n2", "n3");
     assertThat(loads()).endsWith(1);
+  }
+
+  @Test
+  void the_setting_leaves_the_volume_of_a_plugin_alone_but_not_one_on_nfs() {
+    world.deploy(
+        withDriver("plugin", "{\"Name\":\"lvm\"}"),
+        withDriver("nfs", "{\"Name\":\"local\",\"Options\":{\"type\":\"nfs\"}}"));
+
+    assertThat(new Mobility(world.state(), world.stored("plugin")).forbidden())
+        .contains("it has a plugin's volume, which may stay with its node");
+    assertThat(new Mobility(world.state(), world.stored("nfs")).forbidden()).isEmpty();
+  }
+
+  private static ServiceSpec withDriver(String name, String driver) {
+    Mount mount =
+        EngineJson.api()
+            .fromJson(
+                "{\"Type\":\"volume\",\"Source\":\"data\",\"Target\":\"/data\",\"VolumeOptions\":{\"DriverConfig\":%s}}"
+                    .formatted(driver),
+                Mount.class);
+    return spec(
+        service(name)
+            .replicas(3)
+            .task(
+                task ->
+                    task.withContainerSpec(task.containerOrEmpty().withMounts(List.of(mount)))));
   }
 
   @Test
