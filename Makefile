@@ -140,5 +140,5 @@ reproducible: ## build twice and compare the checksums of the jars, the WARs, th
 	.ci/reproducible
 
 .PHONY: release-check
-release-check: ## run every suite on a clone of HEAD, in parts of under an hour, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and six hours)
+release-check: ## run every suite on a clone of HEAD, in parts of under an hour, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and about eight hours)
 	@.ci/release-check $(PARTS)
