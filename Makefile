@@ -16,7 +16,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # and JAVA=21 only the first.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') $(if $(filter 17 21,$(JAVA)),'-P!runtime') -pl ear/dist -am
 
-.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos networks policies stacks volumes secret-drivers external-ca upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos soak networks policies stacks volumes secret-drivers external-ca upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -70,6 +70,9 @@ chaos: ## check histories of API calls to three and five managers under faults f
 	  $(if $(SEED),-Dwaggle.chaos.seed=$(SEED)) $(if $(MINUTES),-Dwaggle.chaos.minutes=$(MINUTES)) \
 	  $(if $(MANAGERS),-Dwaggle.chaos.managers=$(MANAGERS)) $(if $(FAULTS),-Dwaggle.chaos.faults=$(FAULTS)) \
 	  $(if $(READS),-Dwaggle.chaos.reads=$(READS))
+
+soak: ## keep three managers and two workers busy with PostgreSQL, Redis, nginx and Gunicorn under changes and faults for an hour; then check rows, failed requests and leaks. Takes MINUTES=60 and SEED=7 (needs dockerd, docker-registry, mmdebstrap, Debian's mirror and root)
+	$(ITS) -Dit.test=SoakIT $(if $(SEED),-Dwaggle.soak.seed=$(SEED)) $(if $(MINUTES),-Dwaggle.soak.minutes=$(MINUTES))
 
 policies: ## deploy a stack for each policy on three real hosts, in 20 minutes (needs dockerd, docker-registry and root)
 	$(ITS) -Dit.test=PoliciesIT

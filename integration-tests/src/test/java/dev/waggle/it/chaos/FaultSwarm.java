@@ -25,7 +25,7 @@ import java.util.stream.StreamSupport;
 import org.awaitility.core.ConditionFactory;
 
 /** One swarm: the first machines are its managers, the others its workers. */
-final class FaultSwarm implements AutoCloseable {
+public final class FaultSwarm implements AutoCloseable {
   /** Only turns a hang into a failure. */
   static final Duration PATIENCE = Duration.ofMinutes(4);
 
@@ -77,6 +77,11 @@ final class FaultSwarm implements AutoCloseable {
           return Map.of();
         });
     return begun(swarm);
+  }
+
+  /** Of nodes that the caller has prepared, and not started. */
+  public static FaultSwarm of(WaggleSwarm nodes, int managers, int workers) {
+    return begun(new FaultSwarm(nodes, managers, workers));
   }
 
   /** The node's logs stay off it, because their last lines matter most. */
@@ -179,27 +184,27 @@ final class FaultSwarm implements AutoCloseable {
     }
   }
 
-  Hosts hosts() {
+  public Hosts hosts() {
     return nodes.hosts();
   }
 
-  WaggleSwarm nodes() {
+  public WaggleSwarm nodes() {
     return nodes;
   }
 
-  List<Integer> managers() {
+  public List<Integer> managers() {
     return IntStream.rangeClosed(1, managers).boxed().toList();
   }
 
-  List<Integer> workers() {
+  public List<Integer> workers() {
     return IntStream.rangeClosed(managers + 1, machines).boxed().toList();
   }
 
-  List<Integer> machines() {
+  public List<Integer> machines() {
     return IntStream.rangeClosed(1, machines).boxed().toList();
   }
 
-  List<Integer> allBut(int host) {
+  public List<Integer> allBut(int host) {
     return machines().stream().filter(other -> other != host).toList();
   }
 
@@ -213,11 +218,11 @@ final class FaultSwarm implements AutoCloseable {
     run(host, "iptables", "-w", verb, "INPUT", "-i", "eth0", "-j", "DROP");
   }
 
-  UnixHttp api(int host) {
+  public UnixHttp api(int host) {
     return new UnixHttp(nodes.socket(host));
   }
 
-  static ConditionFactory eventually(String what) {
+  public static ConditionFactory eventually(String what) {
     return await(what)
         .atMost(PATIENCE)
         .pollInterval(Duration.ofMillis(200))
@@ -225,7 +230,7 @@ final class FaultSwarm implements AutoCloseable {
   }
 
   /** The answer to a question, asked again until there is a good one. */
-  JsonNode get(int host, String path) {
+  public JsonNode get(int host, String path) {
     return eventually(path + " of machine " + host)
         .until(() -> api(host).get(path), answer -> answer.status() == 200)
         .json();
@@ -257,7 +262,7 @@ final class FaultSwarm implements AutoCloseable {
   /**
    * The nodes by machine as one manager shows them; waits while it cannot. Removed ones left out.
    */
-  Map<Integer, JsonNode> nodesAt(int asked) {
+  public Map<Integer, JsonNode> nodesAt(int asked) {
     Map<Integer, JsonNode> found = new TreeMap<>();
     get(asked, "/nodes").forEach(node -> machineOf(node).ifPresent(host -> found.put(host, node)));
     return found;
@@ -268,7 +273,7 @@ final class FaultSwarm implements AutoCloseable {
     return machines().stream().filter(host -> hosts().name(host).equals(name)).findFirst();
   }
 
-  String stateOf(int host, int asked) {
+  public String stateOf(int host, int asked) {
     JsonNode node = nodesAt(asked).get(host);
     return node == null ? "none" : node.at("/Status/State").asText();
   }
@@ -290,7 +295,7 @@ final class FaultSwarm implements AutoCloseable {
         .orElseThrow();
   }
 
-  int leader() {
+  public int leader() {
     return leaderAt(1);
   }
 
@@ -304,7 +309,7 @@ final class FaultSwarm implements AutoCloseable {
   }
 
   /** Every manager shows every node ready and every manager reachable, and they agree who leads. */
-  void awaitWhole() {
+  public void awaitWhole() {
     for (int asked : managers()) {
       eventually("all ready, asked at machine " + asked)
           .untilAsserted(() -> assertThat(unwell(asked)).isEmpty());

@@ -10,12 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** One registry behind a password, on the loopback of each machine: only there it needs no TLS. */
-final class HostRegistries implements AutoCloseable {
+public final class HostRegistries implements AutoCloseable {
   private final List<PrivateRegistry> servers = new ArrayList<>();
   private final Hosts hosts;
   private final Path directory;
 
-  HostRegistries(FaultSwarm swarm) throws IOException {
+  public HostRegistries(FaultSwarm swarm) throws IOException {
     hosts = swarm.hosts();
     directory = hosts.directory(1).resolve("registry");
     for (int host : swarm.machines()) {
@@ -33,7 +33,7 @@ final class HostRegistries implements AutoCloseable {
     writeLogin(PrivateRegistry.USER);
   }
 
-  private String name() {
+  public String name() {
     return servers.get(0).name();
   }
 
@@ -61,14 +61,23 @@ final class HostRegistries implements AutoCloseable {
   }
 
   /** For {@code docker --config}: it has the login. */
-  Path configuration() {
+  public Path configuration() {
     return directory;
+  }
+
+  /** The file with {@code USER:PASSWORD}, for a secret. */
+  public Path login() {
+    return directory.resolve("login");
+  }
+
+  /** Starts a machine's server again, after it has lost power. */
+  public void launch(int host) throws IOException {
+    servers.get(host - 1).launch();
   }
 
   /** What the stack file reads. */
   String variables(int build) {
-    return "IMAGE=%s REGISTRY=%s LOGIN=%s"
-        .formatted(image(build), name(), directory.resolve("login"));
+    return "IMAGE=%s REGISTRY=%s LOGIN=%s".formatted(image(build), name(), login());
   }
 
   List<String> buildsOn(int host) {
@@ -86,7 +95,7 @@ final class HostRegistries implements AutoCloseable {
   }
 
   private void writeLogin(String user) throws IOException {
-    Files.writeString(directory.resolve("login"), user + ":" + PrivateRegistry.PASSWORD + "\n");
+    Files.writeString(login(), user + ":" + PrivateRegistry.PASSWORD + "\n");
   }
 
   @Override

@@ -154,7 +154,7 @@ public final class Hosts {
   }
 
   /** The machine starts, with its engine and nothing else. */
-  void powerOn(int host) {
+  public void powerOn(int host) {
     tool("poweron", name(host));
   }
 
@@ -222,6 +222,16 @@ public final class Hosts {
    */
   public void blackout() {
     tool("blackout");
+  }
+
+  /** The same, and their kernels forget as after {@link #wipe}. */
+  public void blackoutAndWipe() {
+    tool("blackout", "--wipe");
+  }
+
+  /** A command line that runs the given one beside the machines, where no fault ends it. */
+  public List<String> outside(List<String> command) {
+    return Stream.concat(Stream.of(script.toString(), "outside"), command.stream()).toList();
   }
 
   /** A command line that runs the given one on that machine. */

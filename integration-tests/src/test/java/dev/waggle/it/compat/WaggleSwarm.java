@@ -131,6 +131,17 @@ public final class WaggleSwarm implements Swarm {
     return Files.exists(socket(host)) && new Client(socket(host)).docker("version").ok();
   }
 
+  /** The process id of the JVM of a node that runs. */
+  public long jvm(int host) {
+    return processes
+        .get(host)
+        .descendants()
+        .filter(process -> process.info().command().orElse("").endsWith("/java"))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(hosts.name(host) + " has no JVM"))
+        .pid();
+  }
+
   /** Sends a signal to the node of a machine; to its tasks it does not. */
   public void signal(int host, String name) {
     signal(name, processes.get(host));

@@ -15,12 +15,16 @@ import java.util.regex.Pattern;
  * @param bytes of all objects
  * @param objects how many of each class
  */
-record Heap(long bytes, Map<String, Long> objects) {
+public record Heap(long bytes, Map<String, Long> objects) {
   private static final Pattern ROW = Pattern.compile(" *\\d+: +(\\d+) +\\d+ +(\\S+).*");
   private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");
 
   static Heap of(NodeProcess node) throws IOException, InterruptedException {
-    String histogram = histogram(node);
+    return of(node.pid());
+  }
+
+  public static Heap of(long pid) throws IOException, InterruptedException {
+    String histogram = histogram(pid);
     Map<String, Long> objects = new TreeMap<>();
     for (String line : histogram.lines().toList()) {
       Matcher row = ROW.matcher(line);
@@ -34,10 +38,10 @@ record Heap(long bytes, Map<String, Long> objects) {
     return new Heap(Long.parseLong(total.group(1)), objects);
   }
 
-  private static String histogram(NodeProcess node) throws IOException, InterruptedException {
+  private static String histogram(long pid) throws IOException, InterruptedException {
     Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
     Process process =
-        new ProcessBuilder(jcmd.toString(), Long.toString(node.pid()), "GC.class_histogram")
+        new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.class_histogram")
             .redirectErrorStream(true)
             .start();
     String said = new String(process.getInputStream().readAllBytes());

@@ -1,0 +1,120 @@
+package dev.waggle.it.soak;
+
+import static dev.waggle.it.soak.Site.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.it.compat.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The events that may cost no request. Each checks its effect, and returns what it has seen. */
+record Changes(Site site, Shop shop, Images images, Clients clients) {
+  private static final int ROLLOUT_FAILED = 3;
+
+  /** A new image and a new config of the proxy. */
+  String deploy() {
+    Release old = shop.release();
+    shop.deploy(new Release(images.nextBuild(), old.token(), old.page() + 1));
+    return served();
+  }
+
+  /** Of a new image with a new secret. */
+  String rollback() {
+    Release old = shop.release();
+    shop.deploy(new Release(images.nextBuild(), old.token() + 1, old.page()));
+    String there = served();
+    shop.rollBack(old);
+    return there + ", then " + served();
+  }
+
+  String failedDeploy() {
+    Command.Answer answer = shop.deployBroken();
+    String said = answer.output() + answer.errors();
+    assertThat(answer.exitCode()).as(said).isEqualTo(ROLLOUT_FAILED);
+    assertThat(said).contains("No module named 'missing'");
+    assertThat(site.swarm().get(1, "/services/shop_app").path("Spec").toString())
+        .contains("app:serve");
+    return "the command has shown the cause and rolled back";
+  }
+
+  String rotateSecret() {
+    Release old = shop.release();
+    shop.deploy(new Release(old.build(), old.token() + 1, old.page()));
+    return served();
+  }
+
+  private String served() {
+    clients.awaitServed(site.swarm().machines(), shop.release());
+    return "release " + shop.release() + " answers";
+  }
+
+  String cron() {
+    int before = ticks();
+    soon("a run of the cron job", () -> assertThat(ticks()).isGreaterThan(before));
+    return "run " + (before + 1) + " has written its row";
+  }
+
+  /** In how many minutes the cron job has written. */
+  int ticks() {
+    return Integer.parseInt(clients.get("/ticks"));
+  }
+
+  String autoscale() throws IOException {
+    awaitLeast();
+    clients.surge(true);
+    try {
+      soon(
+          "more replicas",
+          () -> assertThat(shop.machinesOf("app")).hasSizeGreaterThan(Shop.REPLICAS));
+    } finally {
+      clients.surge(false);
+    }
+    int most = replicas();
+    awaitLeast();
+    return "to " + most + " replicas and back";
+  }
+
+  private void awaitLeast() {
+    soon("the fewest replicas", () -> assertThat(replicas()).isEqualTo(Shop.REPLICAS));
+  }
+
+  private int replicas() {
+    return site.swarm().get(1, "/services/shop_app").at("/Spec/Mode/Replicated/Replicas").asInt();
+  }
+
+  String backup() throws IOException {
+    Path home = site.hosts().directory(1);
+    Path phrase = Files.writeString(home.resolve("phrase"), UUID.randomUUID() + "\n");
+    Path directory = home.resolve("backups");
+    site.waggle("", "backup %s --keep 1 --passphrase-file %s".formatted(directory, phrase))
+        .required();
+    try (Stream<Path> files = Files.list(directory)) {
+      // Only this backup has this passphrase.
+      Path newest = files.max(Comparator.naturalOrder()).orElseThrow();
+      site.waggle("", "restore %s --check --passphrase-file %s".formatted(newest, phrase))
+          .required();
+      return Files.size(newest) + " bytes, intact";
+    }
+  }
+
+  /** By that signal. Its containers must run on. */
+  String restartNode(int host, String signal) {
+    // A node that is away sends connections to the tasks that it last knew.
+    shop.awaitBalanced();
+    served();
+    Map<String, Integer> tasks = shop.running();
+    long jvm = site.nodes().jvm(host);
+    site.nodes().end(host, signal);
+    site.nodes().launch(host);
+    site.nodes().awaitAnswer(host);
+    shop.awaitRunning();
+    assertThat(site.nodes().jvm(host)).isNotEqualTo(jvm);
+    assertThat(shop.running()).as("the tasks").isEqualTo(tasks);
+    return "no task was replaced";
+  }
+}

@@ -1,0 +1,33 @@
+package dev.waggle.it.soak;
+
+import java.util.List;
+
+/**
+ * One thing that is done to the swarm.
+ *
+ * @param chance decides where and how; not negative
+ */
+record Event(Kind kind, int chance) {
+  enum Kind {
+    ROTATE_CA,
+    BLACKOUT,
+    RENEW_CERTIFICATES,
+    DEPLOY,
+    ROLLBACK,
+    FAILED_DEPLOY,
+    ROTATE_SECRET,
+    CRON,
+    AUTOSCALE,
+    BACKUP,
+    DRAIN_AND_REBALANCE,
+    STOP_NODE,
+    KILL_NODE,
+    RESTART_ENGINE,
+    POWER_CUT,
+    FULL_DISK
+  }
+
+  <T> T pick(List<T> candidates) {
+    return candidates.get(chance % candidates.size());
+  }
+}

@@ -1,0 +1,105 @@
+package dev.waggle.it.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.it.compat.Command;
+import dev.waggle.it.container.Heap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Measures the machines. What it has counted stays in files, so a leak can be found by diff. */
+record Gauges(Site site) {
+  /** The least of these counts, since a run of the cron job or a health check comes and goes. */
+  private static final int SAMPLES = 3;
+
+  private static final Duration APART = Duration.ofSeconds(10);
+
+  /** Scripts that print a line for each. They get the JVM's process id. */
+  private static final Map<Figure, String> LISTS =
+      Map.of(
+          Figure.THREADS,
+          "cat /proc/$0/task/*/comm 2>/dev/null | sort",
+          Figure.FILES,
+          "readlink /proc/$0/fd/* | sort",
+          Figure.PROCESSES,
+          "ps -o args= -p \"$(ip netns pids \"$(hostname)\" | paste -sd,)\" | sort",
+          Figure.RULES,
+          "nft -s list ruleset | tr , '\\n' | grep '[[:alnum:]]' && iptables -w -S && ip rule",
+          Figure.ROUTES,
+          "ip -4 route show table all && ip neigh show nud permanent && bridge fdb | grep ' dst '",
+          Figure.DEVICES,
+          "ip -br link",
+          Figure.CONNTRACK,
+          "conntrack -L",
+          Figure.ESTABLISHED,
+          "conntrack -L -p tcp --state ESTABLISHED");
+
+  /**
+   * @param moment names the directory of the files
+   */
+  Map<String, Map<Figure, Long>> measure(String moment) throws IOException, InterruptedException {
+    Path directory = Files.createDirectories(Site.RESULTS.resolve(moment));
+    Map<String, Map<Figure, Long>> all = new TreeMap<>();
+    for (int sample = 1; sample <= SAMPLES; sample++) {
+      for (int host : site.swarm().machines()) {
+        Map<Figure, Long> least =
+            all.computeIfAbsent(site.name(host), name -> new EnumMap<>(Figure.class));
+        for (Figure figure : Figure.values()) {
+          Reading reading = read(host, figure);
+          if (reading.value() < least.getOrDefault(figure, Long.MAX_VALUE)) {
+            least.put(figure, reading.value());
+            Files.writeString(directory.resolve(site.name(host) + "." + figure), reading.detail());
+          }
+        }
+      }
+      Thread.sleep(sample < SAMPLES ? APART.toMillis() : 0);
+    }
+    return all;
+  }
+
+  private record Reading(long value, String detail) {}
+
+  private Reading read(int host, Figure figure) throws IOException, InterruptedException {
+    return switch (figure) {
+      case HEAP -> heap(host);
+      case NODE_DISK -> disk(site.nodes().dataDirectory(host).toRealPath());
+      case ENGINE_DISK -> disk(site.hosts().directory(host).resolve("data"));
+      default -> count(host, LISTS.getOrDefault(figure, "false"));
+    };
+  }
+
+  private Reading heap(int host) throws IOException, InterruptedException {
+    Heap heap = Heap.of(site.nodes().jvm(host));
+    return new Reading(
+        heap.bytes() / 1024,
+        heap.objects().entrySet().stream()
+            .map(row -> row.getKey() + " " + row.getValue() + "\n")
+            .collect(Collectors.joining()));
+  }
+
+  /**
+   * Volumes and the node's logs are behind links, and do not count. A file may vanish while du
+   * runs.
+   */
+  private static Reading disk(Path directory) {
+    String said = Command.of("du", "-xkad2", directory.toString()).run().output();
+    String total = said.lines().reduce("", (first, last) -> last);
+    assertThat(total).endsWith("\t" + directory);
+    return new Reading(Long.parseLong(total.substring(0, total.indexOf('\t'))), said);
+  }
+
+  private Reading count(int host, String script) {
+    List<String> line = List.of("sh", "-c", script, String.valueOf(site.nodes().jvm(host)));
+    String said =
+        new Command(site.hosts().on(host, line), site.hosts().environment()).run().required();
+    assertThat(said).as(script).isNotEmpty();
+    return new Reading(said.lines().count(), said);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.waggle.it.soak;
+
+import java.time.Instant;
+
+/**
+ * What a client has seen.
+ *
+ * @param machine at whose published port it asked
+ * @param row that it wrote, or 0
+ * @param text the {@link Release} that answered, or the error
+ */
+record Request(Instant start, Instant end, int machine, long row, boolean ok, String text) {
+  /** Of a line of {@code clients.py}. */
+  static Request parse(String line) {
+    String[] words = line.split(" ", 6);
+    return new Request(
+        Instant.ofEpochMilli(Long.parseLong(words[0])),
+        Instant.ofEpochMilli(Long.parseLong(words[1])),
+        Integer.parseInt(words[2]),
+        Long.parseLong(words[3]),
+        words[4].equals("ok"),
+        words[5]);
+  }
+}

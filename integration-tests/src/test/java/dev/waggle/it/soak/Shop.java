@@ -1,0 +1,103 @@
+package dev.waggle.it.soak;
+
+import static dev.waggle.it.soak.Site.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.waggle.it.chaos.HostRegistries;
+import dev.waggle.it.compat.Command;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/** The stack: deploys it, and says where its tasks run. */
+final class Shop {
+  /** The lower end of the application's range: one for each machine. */
+  static final int REPLICAS = 5;
+
+  private final Site site;
+  private final String variables;
+  private Release release;
+
+  Shop(Site site, HostRegistries registry, Release first) {
+    this.site = site;
+    variables =
+        "REGISTRY=%s LOGIN=%s PASSWORD=%s"
+            .formatted(registry.name(), registry.login(), UUID.randomUUID());
+    release = first;
+    deploy(first);
+  }
+
+  /** What clients must be served by. */
+  Release release() {
+    return release;
+  }
+
+  void deploy(Release next) {
+    release = next;
+    stack(next.variables(), "deploy --yes shop").required();
+  }
+
+  void rollBack(Release to) {
+    release = to;
+    stack("", "rollback --yes shop").required();
+  }
+
+  /** Deploys an application that cannot start. */
+  Command.Answer deployBroken() {
+    return stack(
+        release.variables() + " MODULE=missing", "deploy --yes --rollback-on-failure shop");
+  }
+
+  private Command.Answer stack(String more, String words) {
+    return site.waggle(variables + " " + more, "stack " + words);
+  }
+
+  /** The machine of each running task of a service, by the task's id. */
+  Map<String, Integer> running(String service, int asked) {
+    Map<String, Integer> machines = new TreeMap<>();
+    site.swarm()
+        .nodesAt(asked)
+        .forEach((host, node) -> machines.put(node.path("ID").asText(), host));
+    Map<String, Integer> tasks = new TreeMap<>();
+    String filter = "%7B%22service%22:%5B%22shop_" + service + "%22%5D%7D";
+    for (JsonNode task : site.swarm().get(asked, "/tasks?filters=" + filter)) {
+      if (task.at("/Status/State").asText().equals("running")
+          && task.path("DesiredState").asText().equals("running")) {
+        tasks.put(task.path("ID").asText(), machines.getOrDefault(task.path("NodeID").asText(), 0));
+      }
+    }
+    return tasks;
+  }
+
+  /** Those of all services but jobs. */
+  Map<String, Integer> running() {
+    Map<String, Integer> tasks = new TreeMap<>();
+    List.of("proxy", "app", "cache", "db").forEach(service -> tasks.putAll(running(service, 1)));
+    return tasks;
+  }
+
+  List<Integer> machinesOf(String service) {
+    return running(service, 1).values().stream().sorted().toList();
+  }
+
+  void awaitRunning() {
+    site.swarm().awaitWhole();
+    soon(
+        "all tasks run",
+        () -> {
+          assertThat(machinesOf("proxy")).as("proxy").isEqualTo(site.swarm().machines());
+          assertThat(machinesOf("app")).as("app").hasSizeGreaterThanOrEqualTo(REPLICAS);
+          assertThat(machinesOf("cache")).as("cache").hasSize(1);
+          assertThat(machinesOf("db")).as("db").hasSize(1);
+        });
+  }
+
+  /** After this no policy has a task to start or stop. */
+  void awaitBalanced() {
+    soon(
+        "one task of the application on each machine",
+        () -> assertThat(machinesOf("app")).isEqualTo(site.swarm().machines()));
+  }
+}

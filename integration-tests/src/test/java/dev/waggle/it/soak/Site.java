@@ -1,0 +1,130 @@
+package dev.waggle.it.soak;
+
+import dev.waggle.it.chaos.FaultSwarm;
+import dev.waggle.it.compat.Client;
+import dev.waggle.it.compat.Command;
+import dev.waggle.it.compat.Hosts;
+import dev.waggle.it.compat.Swarms;
+import dev.waggle.it.compat.WaggleBuild;
+import dev.waggle.it.compat.WaggleSwarm;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.awaitility.core.ThrowingRunnable;
+
+/** Three managers and two workers. Each has a disk for its data directory and its volumes. */
+final class Site implements AutoCloseable {
+  static final Path FILES = Path.of("src/test/resources/soak").toAbsolutePath();
+  static final Path RESULTS = Path.of("target/soak").toAbsolutePath();
+
+  private static final String DISK = "mounted";
+
+  /** Only turns a hang into a failure. */
+  private static final Duration PATIENCE = Duration.ofMinutes(6);
+
+  private final FaultSwarm swarm;
+
+  /**
+   * @param set which machines, from 0 to 9: runs at the same time need different ones
+   */
+  Site(int set) {
+    Hosts hosts = Swarms.hosts(set == 0 ? "soak" : "soak" + (char) ('a' + set), "10.31." + set);
+    WaggleSwarm nodes = Swarms.ofWaggle(hosts);
+    nodes.beforeLaunch(
+        host -> {
+          if (!Files.exists(nodes.dataDirectory(host))) {
+            addDisk(hosts, host);
+          }
+          return Map.of("WAGGLE_HISTORY_ROWS", "500");
+        });
+    swarm = FaultSwarm.of(nodes, 3, 2);
+  }
+
+  /**
+   * Images stay off it: an engine does not fsync them, and Waggle cannot help that. So do the
+   * node's logs, whose last lines matter most.
+   */
+  private static void addDisk(Hosts hosts, int host) {
+    hosts.addDisk(host, hosts.directory(host).resolve(DISK));
+    stopEngine(hosts, host);
+    String move =
+        """
+        cd "$0" && mkdir -m 700 log "$1/w" && mv data/volumes "$1" && ln -s "$0/log" "$1/w/log" &&
+          ln -s "$0/$1/w" w && ln -s "$0/$1/volumes" data/volumes && sync -f "$1"
+        """;
+    Command.of("sh", "-c", move, hosts.directory(host).toString(), DISK).run().required();
+    hosts.startEngine(host);
+  }
+
+  Path disk(int host) {
+    return hosts().directory(host).resolve(DISK);
+  }
+
+  /** As a service manager does. The engine stops its containers. */
+  static void stopEngine(Hosts hosts, int host) {
+    try {
+      String pid = Files.readString(hosts.directory(host).resolve("docker.pid")).strip();
+      ProcessHandle engine = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+      engine.destroy();
+      FaultSwarm.eventually("the end of the engine").until(() -> !engine.isAlive());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** What grows by design reaches its limit in minutes, so that growth after that is a leak. */
+  void shortenLimits() {
+    docker("swarm update --cert-expiry 1h --snapshot-interval 200 --task-history-limit 2");
+    waggle("", "settings cleanup=on cleanup-after=1m").required();
+  }
+
+  FaultSwarm swarm() {
+    return swarm;
+  }
+
+  Hosts hosts() {
+    return swarm.hosts();
+  }
+
+  WaggleSwarm nodes() {
+    return swarm.nodes();
+  }
+
+  String name(int host) {
+    return hosts().name(host);
+  }
+
+  String docker(String words) {
+    return manager().docker(words).required().strip();
+  }
+
+  Command.Answer waggle(String variables, String words) {
+    WaggleBuild build = Swarms.present();
+    return manager()
+        .shell(
+            "cd %s && WAGGLE_HOME=%s %s %s %s"
+                .formatted(FILES, build.node(), variables, build.script(), words));
+  }
+
+  private Client manager() {
+    return new Client(nodes().socket(1), PATIENCE);
+  }
+
+  /** Polls seldom: the swarm needs the CPU time. */
+  static void soon(String what, ThrowingRunnable assertion) {
+    FaultSwarm.eventually(what)
+        .atMost(PATIENCE)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofSeconds(2))
+        .pollInSameThread()
+        .untilAsserted(assertion);
+  }
+
+  @Override
+  public void close() {
+    swarm.close();
+  }
+}

@@ -1,0 +1,55 @@
+package dev.waggle.it.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.it.chaos.HostRegistries;
+import dev.waggle.it.compat.Hosts;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** {@code make soak}, which {@code docs/design/soak.md} describes. */
+@Tag("broad")
+class SoakIT {
+  private static final int MINUTES = Integer.getInteger("waggle.soak.minutes", 60);
+  private static final long SEED =
+      Long.getLong("waggle.soak.seed", new Random().nextInt(1_000_000));
+  private static final int SET = Integer.getInteger("waggle.soak.set", 0);
+
+  @Test
+  void no_row_is_lost_no_request_fails_outside_a_bound_and_nothing_leaks() throws IOException {
+    Hosts.require(
+        "docker-registry",
+        "mmdebstrap",
+        "mkfs.ext4",
+        "losetup",
+        "fallocate",
+        "python3",
+        "curl",
+        "ps");
+    Report report = new Report();
+    String again = "The same events again: make soak MINUTES=%d SEED=%d".formatted(MINUTES, SEED);
+    report.progress(again);
+    report.progress("fetching Debian's programs, and forming the swarm");
+    Images.fetch();
+    try (Site site = new Site(SET);
+        HostRegistries registry = new HostRegistries(site.swarm())) {
+      site.shortenLimits();
+      report.progress("pushing the images, and deploying the stack");
+      Images images = new Images(site, registry);
+      Shop shop = new Shop(site, registry, new Release(images.nextBuild(), 1, 1));
+      try (Clients clients = new Clients(site)) {
+        report.progress("the clients write");
+        Soak soak = new Soak(new Changes(site, shop, images, clients), registry, report);
+        try {
+          soak.play(new Schedule(SEED), Duration.ofMinutes(MINUTES));
+        } finally {
+          soak.judge();
+        }
+      }
+    }
+    assertThat(report.violations()).as(again).isEmpty();
+  }
+}

@@ -1,0 +1,116 @@
+# The stack of `make soak`: proxy -> app -> cache and db.
+x-health: &health {interval: 30s, timeout: 30s, start_period: 3m, start_interval: 2s}
+x-rolling: &rolling {order: start-first, parallelism: 3}
+x-sql: &sql
+  image: ${REGISTRY}/db:1
+  entrypoint: [sh, -c, 'PGPASSWORD=$$(cat /run/secrets/password) exec psql -h db -d postgres -c "$$0"']
+  environment: {PGCONNECT_TIMEOUT: 15}
+  secrets: [password]
+  networks: [back]
+
+services:
+  proxy:
+    image: ${REGISTRY}/proxy:1
+    command: nginx -e stderr -c /etc/shop.conf
+    stop_signal: SIGQUIT
+    ports: ["8080:8080"]
+    configs: [{source: proxy, target: /etc/shop.conf}]
+    networks: [front]
+    healthcheck: {<<: *health, test: [CMD, wget, -qO-, "http://127.0.0.1:8080/health"]}
+    deploy: {mode: global, update_config: *rolling}
+
+  app:
+    image: ${REGISTRY}/app:${BUILD}
+    command: gunicorn --bind :8000 --threads 4 --timeout 120 --chdir /srv ${MODULE:-app}:serve
+    volumes: ["./app.py:/srv/app.py:ro"]
+    secrets: [password, token]
+    networks: [front, back]
+    depends_on:
+      cache: {condition: service_healthy}
+      migrate: {condition: service_completed_successfully}
+    healthcheck: {<<: *health, test: [CMD, wget, -qO-, "http://127.0.0.1:8000/health"]}
+    deploy:
+      update_config: *rolling
+      resources: {reservations: {cpus: "0.03"}}
+      labels:
+        dev.waggle.rebalance: auto
+        dev.waggle.autoscale: 5-7
+        dev.waggle.autoscale.cpu: 70%
+        dev.waggle.autoscale.down-after: 30s
+
+  cache:
+    image: ${REGISTRY}/cache:1
+    command: [redis-server, --save, "", --protected-mode, "no", --hz, "1"]
+    networks: [back]
+    healthcheck: {<<: *health, test: [CMD, redis-cli, ping]}
+    deploy: {update_config: *rolling}
+
+  db:
+    image: ${REGISTRY}/db:1
+    command: sh /srv/db.sh
+    stop_signal: SIGINT
+    volumes: ["data:/data", "./db.sh:/srv/db.sh:ro"]
+    secrets: [password]
+    networks: [back]
+    healthcheck: {<<: *health, test: [CMD, pg_isready, -h, 127.0.0.1, -d, postgres]}
+    deploy:
+      labels: {dev.waggle.volumes: pinned}
+
+  migrate:
+    <<: *sql
+    command:
+      - create table if not exists numbered (n bigint primary key);
+        create table if not exists ticks (at timestamptz default now())
+    depends_on: [db]
+    deploy:
+      mode: replicated-job
+      restart_policy: {condition: on-failure, max_attempts: 3}
+
+  tick:
+    <<: *sql
+    command: [insert into ticks default values]
+    deploy:
+      mode: replicated-job
+      labels: {dev.waggle.cron: "* * * * *"}
+
+networks:
+  front:
+  back:
+volumes:
+  data:
+
+secrets:
+  password: {environment: PASSWORD}
+  token: {environment: TOKEN}
+  login:
+    file: ${LOGIN}
+    labels:
+      dev.waggle.registry: ${REGISTRY}
+
+configs:
+  proxy:
+    content: |
+      daemon off;
+      pid /tmp/nginx.pid;
+      events {}
+      http {
+        access_log off;
+        client_body_temp_path /tmp/body;
+        proxy_temp_path /tmp/proxy;
+        fastcgi_temp_path /tmp/fastcgi;
+        uwsgi_temp_path /tmp/uwsgi;
+        scgi_temp_path /tmp/scgi;
+        resolver 127.0.0.11 ipv6=off;
+        server {
+          listen 8080;
+          location = /health { return 200; }
+          location / {
+            # With a variable nginx looks the name up again and again. It never retries.
+            set $$app app;
+            proxy_pass http://$$app:8000;
+            proxy_next_upstream off;
+            proxy_connect_timeout 15s;
+            add_header X-Page ${PAGE};
+          }
+        }
+      }

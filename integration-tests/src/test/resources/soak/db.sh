@@ -1,0 +1,11 @@
+#!/bin/sh
+set -eu
+if [ ! -d /data/pg ]; then
+  rm -rf /data/new
+  initdb -D /data/new -A scram-sha-256 --pwfile /run/secrets/password
+  echo 'host all all all scram-sha-256' >>/data/new/pg_hba.conf
+  mv /data/new /data/pg
+  sync -f /data
+fi
+# The keepalives end the sessions of machines that have lost power.
+exec postgres -D /data/pg -k /tmp -h '*' -c jit=off -c shared_buffers=16MB -c tcp_keepalives_idle=30
