@@ -315,8 +315,6 @@
                     <include name=".instancestate"/>
                     <include name="domain.xml.bak"/>
                   </fileset>
-                  <!-- Only asadmin's prompt and the PAM realm use these. The package is 3 MB smaller without. -->
-                  <fileset dir="${node.dir}/server/runtime" includes="jline*.jar,libpam4j*.jar"/>
                 </delete>
                 <!-- bin/waggle reads the version. -->
                 <echo file="${node.dir}/server/domain.ready" message="${payara.version}${line.separator}"/>
