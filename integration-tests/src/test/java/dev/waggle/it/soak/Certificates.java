@@ -17,6 +17,9 @@ final class Certificates {
   /** A node renews when four fifths of the lifetime have passed, at the latest. */
   private static final Duration RENEWED = LIFETIME.multipliedBy(4).dividedBy(5);
 
+  /** For which a run goes on, to see that. */
+  private static final Duration WAIT = Duration.ofMinutes(5);
+
   private static final Pattern EXPIRY =
       Pattern.compile(
           "(?m)^waggle_certificate_expiry_timestamp_seconds\\{.*certificate=\"node\".*} (\\S+)");
@@ -49,7 +52,7 @@ final class Certificates {
   }
 
   String assertRenewed() {
-    if (Instant.now().isBefore(rotated.plus(RENEWED))) {
+    if (Instant.now().plus(WAIT).isBefore(rotated.plus(RENEWED))) {
       return "not due in so short a run";
     }
     for (int host : site.swarm().machines()) {

@@ -12,8 +12,11 @@ final class Schedule {
   /** A blackout restarts every node, so a later one would hide what has leaked. */
   static final List<Event> OPENING = fixed(Kind.ROTATE_CA, Kind.BLACKOUT);
 
-  /** A rotation renews all certificates, so with one in between none would grow old. */
-  static final List<Event> CLOSING = fixed(Kind.RENEW_CERTIFICATES, Kind.ROTATE_CA);
+  /** Before each measurement: a node's first renewal loads 4 MB of classes and their manifest. */
+  static final List<Event> LEVELLING = fixed(Kind.ROTATE_CA);
+
+  /** A rotation renews all certificates, so with one in the rounds none would grow old. */
+  static final List<Event> CLOSING = fixed(Kind.RENEW_CERTIFICATES);
 
   private static final List<Kind> REPEATED =
       Stream.of(Kind.values())

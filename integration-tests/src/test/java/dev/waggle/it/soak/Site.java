@@ -77,7 +77,7 @@ final class Site implements AutoCloseable {
 
   /** What grows by design reaches its limit in minutes, so that growth after that is a leak. */
   void shortenLimits() {
-    docker("swarm update --cert-expiry 1h --snapshot-interval 200 --task-history-limit 2");
+    docker("swarm update --cert-expiry 1h --snapshot-interval 50 --task-history-limit 2");
     waggle("", "settings cleanup=on cleanup-after=1m").required();
   }
 

@@ -58,8 +58,8 @@ final class Soak {
     for (boolean first = true; first || Instant.now().isBefore(end); first = false) {
       for (Event event : schedule.nextRound()) {
         if (measurements.isEmpty() && Instant.now().isAfter(warm)) {
-          minuteOfBaseline = minutes();
           measure("baseline");
+          minuteOfBaseline = minutes();
         }
         if (first || Instant.now().isBefore(end)) {
           play(event);
@@ -158,6 +158,7 @@ final class Soak {
   }
 
   private void measure(String moment) {
+    Schedule.LEVELLING.forEach(this::play);
     episode(
         "measure",
         () -> {
