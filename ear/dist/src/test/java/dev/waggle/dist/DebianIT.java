@@ -161,6 +161,11 @@ class DebianIT {
     containers = root.run(CONTAINERS);
 
     assertThat(anna.run("waggle console")).containsPattern("http://\\w+\\.localhost:");
+    assertThat(root.run("ss -Hltnp | awk '/\"java\"/ {print $4}'").lines())
+        .as("the node's ports that are open to the network")
+        .filteredOn(address -> !address.matches(".*(127\\.0\\.0\\.1|\\[::1).*"))
+        .isNotEmpty()
+        .allMatch(address -> address.matches(".*:237[78]"));
     assertThat(root.run("stat -c '%a %G' /var/lib/waggle/waggle.sock")).isEqualTo("660 docker");
     assertThat(
             root.attempt("runuser -u bob -- env HOME=/home/bob %s docker node ls", HOST).output())
