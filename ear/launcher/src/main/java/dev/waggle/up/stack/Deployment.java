@@ -113,7 +113,8 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
             done.get().notes().stream().filter(note -> !plan.notes().contains(note)).toList());
         return done.get();
       }
-      terminal.say("the stack or an image changed after the plan: planning again");
+      terminal.say(
+          "the stack or an image changed after the plan, or a registry did not answer: planning again");
     }
   }
 

@@ -109,6 +109,7 @@ class DeploymentTest {
 
     assertThat(user.type("deploy")).isEqualTo(1);
     assertThat(checks()).containsExactly("c1", "c2", "c2", "c2");
+    assertThat(user.err).contains("or a registry did not answer: planning again");
     assertThat(user.type("deploy --check c0")).isEqualTo(1);
     assertThat(checks()).containsExactly("c0");
   }

@@ -171,7 +171,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
                     Rejection.conflict(
                         (seen.startsWith(asked)
                                 ? "stack " + name + " has changed since the plan"
-                                : "the files or the images are not those of the plan")
+                                : "the files or the images are not those of the plan, or a registry did not answer")
                             + ": nothing was done. Plan again")));
     refuse(
         written.notes().stream()

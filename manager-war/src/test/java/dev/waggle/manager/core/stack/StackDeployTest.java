@@ -114,7 +114,7 @@ class StackDeployTest {
     assertThat(shop.deploy(request).revision()).isEqualTo(1);
     assertThat(world.stored("shop_db").spec().replicas()).isEqualTo(2);
     assertThatThrownBy(() -> shop.deploy(request.withPrune(true)))
-        .hasMessageContaining("not those of the plan");
+        .hasMessageContaining("not those of the plan, or a registry did not answer");
   }
 
   @Test
