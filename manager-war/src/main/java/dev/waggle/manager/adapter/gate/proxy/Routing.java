@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate.proxy;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
+import dev.waggle.manager.adapter.gate.access.KeyGuard;
 import dev.waggle.manager.adapter.gate.access.OriginGuard;
 import dev.waggle.manager.adapter.gate.access.Route;
 import dev.waggle.manager.adapter.gate.access.Routes;
@@ -13,11 +14,13 @@ import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.Backends;
+import dev.waggle.manager.adapter.gate.upstream.LeaderView;
 import dev.waggle.manager.adapter.gate.upstream.SideCalls;
 import dev.waggle.manager.adapter.gate.upstream.Target;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.manager.adapter.gate.upstream.WithoutEngine;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.session.SessionCommands;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
@@ -74,7 +77,7 @@ final class Routing implements HandlerChain.Client {
         Routes.of(caller, request.method().name(), request.uri(), GateHeaders.preference(request));
     Optional<String> tooNew = asked.dialect().tooNew(request.uri());
     if (route instanceof Route.Refused refused) {
-      exchange.refuse(refused.status(), refused.message());
+      exchange.refuse(refused.status(), reason(refused));
     } else if (tooNew.isPresent() && GateHeaders.hops(request, caller) == 0) {
       exchange.refuse(400, tooNew.get());
     } else if (StartHold.concerns(route, caller, backends.leaders())) {
@@ -82,6 +85,19 @@ final class Routing implements HandlerChain.Client {
     } else {
       runHandlers(route);
     }
+  }
+
+  /**
+   * Without a leader this manager's state may be of any age. A healthy node must not be told to
+   * leave on its word: it may be the last manager that has the data.
+   */
+  private String reason(Route.Refused refused) {
+    LeaderView leaders = backends.leaders();
+    return refused.message().equals(KeyGuard.OTHER_KEY)
+            && !leaders.thisNodeLeads()
+            && leaders.leader().isEmpty()
+        ? Undecided.NO_LEADER.message()
+        : refused.message();
   }
 
   private void runHandlers(Route route) {

@@ -185,6 +185,20 @@ class ClusterListenerTest {
   }
 
   @Test
+  void a_manager_without_a_leader_refuses_an_unlisted_key_but_tells_no_node_to_leave()
+      throws IOException {
+    SSLContext who = ca.worker("node7");
+    node.unlisted.put("node7", Listing.OTHER_KEY);
+    assertThat(post(who, "/waggle/v1/agent/session").text()).contains("swarm leave");
+
+    node.leaders.nobody();
+    assertThat(post(who, "/waggle/v1/agent/session").status()).isEqualTo(503);
+    assertThat(post(who, "/waggle/v1/agent/session").text())
+        .contains("The swarm does not have a leader")
+        .doesNotContain("does not list", "swarm leave");
+  }
+
+  @Test
   void the_leader_checks_the_key_of_a_forwarded_request_and_no_node_chooses_it()
       throws IOException {
     String own =
