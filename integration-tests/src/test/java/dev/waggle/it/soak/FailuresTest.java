@@ -78,6 +78,6 @@ class FailuresTest {
   void the_table_shows_the_last_failures_against_their_bounds() {
     List<Request> requests = List.of(failed(STRUCK, 210), failed(OTHER, 105), failed(OTHER, 190));
     assertThat(new Failures(List.of(fault(false, 240)), requests).table().get(1))
-        .isEqualToNormalizingWhitespace("fault 150 s 3 3 1 110/280 s 90/60 s");
+        .isEqualToNormalizingWhitespace("fault 150 s 3 3 1 110/220 s 90/60 s");
   }
 }

@@ -53,13 +53,13 @@ final class Faults {
     Files.writeString(canary, "written without fsync");
     Instant struck = Instant.now();
     site.hosts().blackoutAndWipe();
-    healed(database, struck);
     boolean forgot = !Files.exists(canary) || Files.size(canary) == 0;
     for (int host : site.swarm().machines()) {
       registry.launch(host);
       site.nodes().launch(host);
     }
     site.swarm().machines().forEach(site.nodes()::awaitAnswer);
+    healed(database, struck);
     awaitReplaced(tasks);
     return "all tasks are new; the database's disk has "
         + (forgot ? "lost" : "kept")
@@ -88,12 +88,12 @@ final class Faults {
         clients.awaitServed(others, shop.release());
       }
     } finally {
-      healed(host, struck);
       site.hosts().powerOn(host);
       registry.launch(host);
       site.nodes().launch(host);
+      site.nodes().awaitAnswer(host);
+      healed(host, struck);
     }
-    site.nodes().awaitAnswer(host);
     return "it was Down, and its tasks ran elsewhere";
   }
 
@@ -107,8 +107,8 @@ final class Faults {
     try {
       Site.stopEngine(site.hosts(), host);
     } finally {
-      healed(host, struck);
       site.hosts().startEngine(host);
+      healed(host, struck);
     }
     awaitReplaced(Set.copyOf(tasks));
     return "its " + tasks.size() + " tasks were replaced";

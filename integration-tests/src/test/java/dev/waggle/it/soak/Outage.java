@@ -8,14 +8,14 @@ import java.time.Instant;
  *
  * @param machine that was struck
  * @param database whether the only database went with it
- * @param healed when the machine had its power, engine, room or availability again
+ * @param healed when its node or engine answered again, or it had room or was active again
  */
 record Outage(int machine, boolean database, Instant struck, Instant healed) {
   /** For the other machines to do without the struck one. */
   static final Duration FAILOVER = Duration.ofSeconds(60);
 
-  /** For nodes and containers to start. */
-  static final Duration RECOVERY = Duration.ofSeconds(180);
+  /** For an election, sessions, and the start of containers in their order. */
+  static final Duration RECOVERY = Duration.ofSeconds(120);
 
   /** No request that begins later at that machine may fail. */
   Instant bound(int asked) {
