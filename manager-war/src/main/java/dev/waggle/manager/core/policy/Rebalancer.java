@@ -142,16 +142,18 @@ public final class Rebalancer implements Decider {
       return false;
     }
     Service service = mobility.service();
-    Set<NodeId> closed = mobility.resting(now);
-    moving.forEach(task -> task.nodeId().ifPresent(closed::add));
+    Set<NodeId> resting = mobility.resting(now);
+    Set<NodeId> occupied =
+        moving.stream().flatMap(task -> task.nodeId().stream()).collect(Collectors.toSet());
     Balance.Better better =
         balance
             .of(
                 TaskFactory.retainedSpec(service),
                 task -> now - task.bookkeeping().statusAppliedAtMillis() >= STEADY_MILLIS,
+                node -> !resting.contains(node),
                 node ->
-                    now - steadySince.getOrDefault(node, now) >= STEADY_MILLIS
-                        && !closed.contains(node))
+                    now - steadySince.getOrDefault(node, now) < STEADY_MILLIS
+                        || occupied.contains(node))
             .orElse(null);
     if (better == null) {
       return false;

@@ -47,14 +47,26 @@ public final class Balance {
   /** The best move of a task that may move to a node that may take one. */
   public Optional<Better> of(
       RetainedSpec spec, Predicate<Task> mayMove, Predicate<NodeId> mayTake) {
+    return of(spec, mayMove, mayTake, any -> false);
+  }
+
+  /**
+   * The same while some nodes cannot take one yet. Another node stands in for such a one only if it
+   * spreads the service as well: from a worse one the task would have to move again.
+   */
+  public Optional<Better> of(
+      RetainedSpec spec,
+      Predicate<Task> mayMove,
+      Predicate<NodeId> mayTake,
+      Predicate<NodeId> notYet) {
     Demand demand = Demand.of(state, spec);
     List<Spot> spots = spots(demand);
     Map<List<String>, Integer> counts = new HashMap<>();
     spots.forEach(
         spot -> spot.path.forEach(branch -> counts.merge(branch, spot.tasks.size(), Integer::sum)));
-    Comparator<Spot> emptiest =
-        ((Comparator<Spot>) (one, other) -> compare(counts, one, other, 0))
-            .thenComparingLong(this::load);
+    Comparator<Spot> bySpread = (one, other) -> compare(counts, one, other, 0);
+    Comparator<Spot> emptiest = bySpread.thenComparingLong(this::load);
+    Predicate<Spot> mustWait = spot -> notYet.test(spot.view.node().id());
     List<Spot> sources =
         firstOfEachBranch(
             spots,
@@ -65,7 +77,7 @@ public final class Balance {
     List<Spot> targets =
         firstOfEachBranch(
             spots,
-            emptiest,
+            bySpread.thenComparing(mustWait::test).thenComparingLong(this::load),
             spot ->
                 mayTake.test(spot.view.node().id())
                     && Pipeline.refusal(spot.view, demand).isEmpty());
@@ -76,6 +88,7 @@ public final class Balance {
           return source.tasks.stream()
               .filter(mayMove)
               .max(Comparator.comparingLong(Task::slot))
+              .filter(any -> !mustWait.test(target))
               .map(task -> new Better(task, target.view.node()));
         }
       }

@@ -146,6 +146,19 @@ class RebalancerTest {
   }
 
   @Test
+  void a_task_waits_for_a_better_node_that_is_new_or_takes_another_move() {
+    deployWithoutN3(
+        IntStream.range(0, 4)
+            .mapToObj(n -> spec(service("s" + n).replicas(3), "rebalance=auto"))
+            .toArray(ServiceSpec[]::new));
+    world.deploy(spec(service("heavy").replicas(10).constraints("node.hostname==n2")));
+    world.pass(300);
+
+    assertThat(loads()).endsWith(4);
+    assertThat(world.starts()).as("one move for each service").hasSize(4 * 3 + 10 + 4);
+  }
+
+  @Test
   void branches_count_before_nodes() {
     world.label("n3", Map.of("zone", "b"));
     deployWithoutN3(
