@@ -68,9 +68,9 @@ record Changes(Site site, Shop shop, Images images, Clients clients) {
     awaitLeast();
     clients.surge(true);
     try {
-      soon(
-          "more replicas",
-          () -> assertThat(shop.machinesOf("app")).hasSizeGreaterThan(Shop.REPLICAS));
+      // The count first: a task that is being rebalanced runs twice, too.
+      soon("more replicas", () -> assertThat(replicas()).isGreaterThan(Shop.REPLICAS));
+      soon("their tasks", () -> assertThat(shop.machinesOf("app")).hasSize(replicas()));
     } finally {
       clients.surge(false);
     }

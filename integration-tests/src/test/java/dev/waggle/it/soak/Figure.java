@@ -2,7 +2,7 @@ package dev.waggle.it.soak;
 
 /** What may leak on a machine. {@code docs/design/soak.md} has the reason for each tolerance. */
 enum Figure {
-  HEAP("heap, KB", 6_000, 4_000, 0),
+  HEAP("heap, KB", 6_000, 8_000, 0),
   THREADS("threads", 10, 10, 0),
   FILES("open files", 20, 50, 0),
   PROCESSES("processes", 0, 0, 2),

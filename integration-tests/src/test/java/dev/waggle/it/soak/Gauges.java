@@ -16,8 +16,11 @@ import java.util.stream.Collectors;
 
 /** Measures the machines. What it has counted stays in files, so a leak can be found by diff. */
 record Gauges(Site site) {
-  /** The least of these counts, since a run of the cron job or a health check comes and goes. */
-  private static final int SAMPLES = 3;
+  /**
+   * The least of these counts, since a run of the cron job or a health check comes and goes. Only
+   * each fourth full collection compacts all; the others leave up to 8 MB that count as arrays.
+   */
+  private static final int SAMPLES = 4;
 
   private static final Duration APART = Duration.ofSeconds(10);
 
