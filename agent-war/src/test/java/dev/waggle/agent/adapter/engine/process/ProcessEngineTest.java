@@ -196,10 +196,12 @@ class ProcessEngineTest extends EngineContractTest {
   @Test
   void a_task_is_root_only_if_its_service_says_so() throws IOException {
     String own = System.getProperty("user.name");
-    String anybody = own.equals("root") ? "65534:65534 65534" : own;
-    String who = own.equals("root") ? "echo $(id -u):$(id -g) $(id -G)" : "id -un";
+    // By number: in a container the user may have no name, and then id -un fails.
+    String uid = Files.getAttribute(data, "unix:uid").toString();
+    String anybody = uid.equals("0") ? "65534:65534 65534" : uid;
+    String who = uid.equals("0") ? "echo $(id -u):$(id -g) $(id -G)" : "id -u";
     assertThat(said(running(who + " >/dev/stdout"))).isEqualTo(anybody);
-    assertThat(said(started(task(shellWith("id -un", "\"User\":\"" + own + "\""))))).isEqualTo(own);
+    assertThat(said(started(task(shellWith("id -u", "\"User\":\"" + own + "\""))))).isEqualTo(uid);
   }
 
   /** User 0 can have another name than root, or none, for which the JVM says a question mark. */
