@@ -11,6 +11,7 @@ import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.core.dispatch.ProbeRequest;
 import dev.waggle.manager.core.dispatch.ProbeResult;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.CallCounts;
 import dev.waggle.node.Threads;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +50,7 @@ public final class MachineProbes implements AutoCloseable {
 
   private final PeerHttp peers;
   private final Semaphore connects = new Semaphore(MOST_CONNECTS);
-  private final Map<NodeId, Semaphore> requests = new ConcurrentHashMap<>();
+  private final CallCounts requests = new CallCounts();
 
   /** For what blocks: resolving a name, and hearing a greeting. */
   private final ThreadPoolExecutor threads;
@@ -137,12 +137,11 @@ public final class MachineProbes implements AutoCloseable {
         batch.stream()
             .map(request -> URLEncoder.encode(request.address(), StandardCharsets.UTF_8))
             .collect(Collectors.joining("&also=", Paths.PROBE + "?address=", ""));
-    Semaphore room =
-        requests.computeIfAbsent(manager.nodeId(), id -> new Semaphore(MOST_AT_A_MANAGER));
-    if (room.tryAcquire()) {
+    Map<Object, Integer> limit = Map.of(manager.nodeId(), MOST_AT_A_MANAGER);
+    if (requests.enter(limit, Duration.ZERO)) {
       CompletableFuture.completedFuture(manager.addr())
           .thenCompose(address -> peers.get(address, path, LIMIT))
-          .whenComplete((answer, failure) -> room.release())
+          .whenComplete((answer, failure) -> requests.leave(limit))
           .thenAccept(
               answer -> {
                 if (answer.status() == 200) {

@@ -351,6 +351,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       impairments().forgive(clusterMillis);
     }
     sessions.expire(clusterMillis - sessionMillis());
+    sessions.forgetRemoved(state);
     if (liveness.isLarge()) {
       liveness.gone().keySet().forEach(sessions::close);
       liveness.unanswering().stream().filter(liveness::isSilent).forEach(sessions::close);

@@ -10,6 +10,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -124,6 +125,11 @@ final class HalfAlive implements Impairments.Presence {
     impairments.missed().forEach(this::bound);
     lost.keySet().removeIf(id -> NodeStanding.isLost(state, id));
     back.removeIf(id -> state.nodes().get(id).filter(HalfAlive::lacksEngine).isEmpty());
+    if (changedMillis.size() > state.nodes().size()) {
+      for (Map<NodeId, ?> byNode : List.of(faults, changedMillis, engineAwaySince)) {
+        byNode.keySet().removeIf(id -> !state.nodes().contains(id));
+      }
+    }
   }
 
   private void bound(NodeId node, Impairments.Missed missed) {

@@ -4,6 +4,7 @@ import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.Brief;
 import dev.waggle.dispatch.SessionId;
 import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -116,6 +117,10 @@ final class Sessions {
   void claimed(NodeId node, long nowMillis) {
     claimed.put(node, nowMillis);
     revision++;
+  }
+
+  void forgetRemoved(ClusterState state) {
+    claimed.keySet().removeIf(id -> !state.nodes().contains(id));
   }
 
   Optional<Long> claimedAt(NodeId node) {

@@ -13,6 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * threads.
  */
 final class ContainerOwners {
+  static final int MOST_IMAGES = 256;
+
   private final EngineQuestions questions;
   private final Map<TaskRef, String> ids = new ConcurrentHashMap<>();
 
@@ -87,6 +89,9 @@ final class ContainerOwners {
     String labelled = tasksOfImages.get(image);
     if (labelled == null) {
       labelled = questions.image(image).map(ContainerName::taskLabelOfImage).orElse("");
+      if (tasksOfImages.size() >= MOST_IMAGES) {
+        tasksOfImages.clear();
+      }
       tasksOfImages.put(image, labelled);
     }
     return labelled.equals(task.task().value());

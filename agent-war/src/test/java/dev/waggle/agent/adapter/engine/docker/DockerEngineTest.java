@@ -363,6 +363,21 @@ class DockerEngineTest {
   }
 
   @Test
+  void the_labels_of_images_are_cached_up_to_a_limit() {
+    for (int n = 0; n <= ContainerOwners.MOST_IMAGES + 1; n++) {
+      String image = "sha256:" + n % (ContainerOwners.MOST_IMAGES + 1);
+      lists(labelled("c1", name).replaceFirst("\\{", "{\"ImageID\":\"" + image + "\","));
+      answering.answers(
+          "GET /images/" + image + "/json",
+          200,
+          "{\"Config\":{\"Labels\":{\"com.docker.swarm.task.id\":\"" + task.id() + "\"}}}");
+      assertThat(engine.tasksOf(NODE)).isEmpty();
+      assertThat(engine.tasksOf(NODE)).isEmpty();
+    }
+    assertThat(answering.asked).filteredOn(request -> request.contains("/sha256:0/")).hasSize(2);
+  }
+
+  @Test
   void an_image_that_cannot_be_checked_hides_its_container_only() {
     lists(labelled("c1", name).replaceFirst("\\{", "{\"ImageID\":\"sha256:1\","));
     answering.answers("GET /images/sha256:1/json", 500, FAULT);
