@@ -4,6 +4,7 @@ import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.id.NodeId;
@@ -92,7 +93,11 @@ final class Round {
     List<Transaction> parts = new ArrayList<>();
     List<Change> part = first;
     for (Change change : rest) {
-      if (bytes > 0 && bytes + sizes.of(change) > limits.entryTargetBytes()) {
+      // A volume's pin follows from a command only in this round, so it must not be lost alone.
+      boolean goesWithCommands =
+          parts.isEmpty() && !commanded.isEmpty() && change.ref().kind() == ObjectKind.NODE;
+      long most = goesWithCommands ? limits.entryLimitBytes() : limits.entryTargetBytes();
+      if (bytes > 0 && bytes + sizes.of(change) > most) {
         parts.add(partOf(whole, part, parts.isEmpty()));
         part = new ArrayList<>();
         bytes = 0;

@@ -239,6 +239,19 @@ class ControlPlaneTest {
     assertThat(keys(world.proposal())).containsExactly(PlaneHarness.id("d4"));
   }
 
+  /** A command may end the task or add the label from which a pin follows: no later round would. */
+  @Test
+  void nodes_that_a_command_changes_through_a_decider_stand_in_its_entry_up_to_the_limit() {
+    world.with(new ControlLimits(10, 10, 100, 300, 5_000, 15_000, 100), 100);
+    world.deciders.add(
+        (draft, context) -> List.of("n1", "n2", "n3").forEach(n -> draft.put(Fixtures.node(n))));
+    world.submit(create("commanded"));
+
+    assertThat(keys(world.proposal()))
+        .containsExactly(
+            PlaneHarness.id("commanded"), PlaneHarness.id("n1"), PlaneHarness.id("n2"));
+  }
+
   @Test
   void commands_that_would_overflow_an_entry_wait_for_the_next_round() {
     world.with(new ControlLimits(10, 10, 250, 1_000, 5_000, 15_000, 100), 100);
