@@ -96,7 +96,10 @@ public final class Hosts {
 
   /** Creates and starts so many machines. */
   public void up(int count) {
-    down(); // what a run that was killed has left
+    if (!HostsLock.take(lock())) {
+      throw new AssertionError("another test run uses the hosts " + prefix + ": wait for its end");
+    }
+    tool("down"); // what a run that was killed has left
     if (engines) {
       tool("up", String.valueOf(count));
       tool("image");
@@ -259,9 +262,19 @@ public final class Hosts {
     new Command(line, environment()).run().required();
   }
 
-  /** Ends every process of the machines and removes their files; does nothing if there are none. */
+  /** Ends every process of the machines and removes their files, if this JVM has made them. */
   public void down() {
-    tool("down");
+    if (HostsLock.isHeld(lock())) {
+      try {
+        tool("down");
+      } finally {
+        HostsLock.release(lock());
+      }
+    }
+  }
+
+  private Path lock() {
+    return dir.resolveSibling(dir.getFileName() + ".lock");
   }
 
   /** Copies the logs that are in a machine's directory, or in the given one below it. */
