@@ -44,11 +44,11 @@ final class HostNeeds {
 
   static Optional<String> lack(boolean privileged, Predicate<String> installed) {
     if (!privileged) {
-      // docker service ps shows only the first 30 characters.
+      // docker service ps shows only the first 30 characters, and service create 74.
       return Optional.of(
-          "ports need root or Docker, and so do networks: start the node as root, or beside a"
-              + " Docker Engine with --networks local. Without either, use"
-              + " --publish mode=host,published=N,target=N");
+          "ports need root or Docker, or --publish mode=host,published=N,target=N. Networks need"
+              + " root or Docker, too: start the node as root, or beside a Docker Engine with"
+              + " --networks local");
     }
     return MeshPrograms.missing(installed)
         .map(it -> "overlay networks need " + it.names() + ": apt-get install " + it.packages());

@@ -23,6 +23,12 @@ class HostNeedsTest {
   }
 
   @Test
+  void what_an_ordinary_user_can_do_fits_the_line_that_service_create_shows() {
+    assertThat(HostNeeds.lack(false, program -> false).orElseThrow().substring(0, 74))
+        .contains("--publish mode=host,published=N,target=N");
+  }
+
+  @Test
   void an_unprivileged_container_is_not_sent_to_load_a_module() {
     String denied = "Error: Could not process rule: Operation not permitted";
     Confinement container = new Confinement(file -> "         0     100000      65536\n");
