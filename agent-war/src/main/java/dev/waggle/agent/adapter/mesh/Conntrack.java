@@ -1,14 +1,20 @@
 package dev.waggle.agent.adapter.mesh;
 
+import dev.waggle.agent.core.mesh.Flow;
+import dev.waggle.agent.core.mesh.TcpFlows;
 import dev.waggle.agent.core.mesh.UdpFlows;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.os.Programs;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Makes the kernel forget the flows of UDP whose task has left. */
+/** Makes the kernel forget the flows whose task has left. */
 final class Conntrack {
   private static final Pattern FLOW =
       Pattern.compile("dst=(\\S+) sport=\\d+ dport=(\\d+) .*?src=(\\S+)");
+
+  /** A new connection replaces the entry of one that has ended, and most have. */
+  private static final Pattern ENDED = Pattern.compile(" (TIME_WAIT|CLOSE) ");
 
   private UdpFlows before = UdpFlows.NONE;
 
@@ -19,20 +25,35 @@ final class Conntrack {
    */
   void keep(UdpFlows now, boolean unknown, HostAddresses host) {
     if (unknown || now.mayStrand(before)) {
-      now.families().stream()
-          .map(family -> Programs.run("conntrack -L -p udp -f " + family).orThrow())
-          .flatMap(listed -> FLOW.matcher(listed).results())
-          .map(
-              line ->
-                  new UdpFlows.Flow(line.group(1), Integer.parseInt(line.group(2)), line.group(3)))
-          .distinct()
-          .filter(flow -> now.isStranded(flow, before, host::isLocal))
-          .forEach(
-              flow ->
-                  Programs.run(
-                      "conntrack -D -p udp --orig-dst %s --orig-port-dst %s --reply-src %s"
-                          .formatted(flow.asked(), flow.port(), flow.answering())));
+      for (String family : now.families()) {
+        forget("-p udp -f " + family, flow -> now.isStranded(flow, before, host::isLocal));
+      }
     }
     before = now;
+  }
+
+  /** To be called after {@link #keep}. */
+  void forget(TcpFlows flows, HostAddresses host) {
+    if (flows.mayBeStranded()) {
+      for (String family : before.families()) {
+        forget("-p tcp --dst-nat -f " + family, flow -> flows.isStranded(flow, host::isLocal));
+      }
+    }
+  }
+
+  private static void forget(String filter, Predicate<Flow> isStranded) {
+    Programs.run("conntrack -L " + filter)
+        .orThrow()
+        .lines()
+        .filter(line -> !ENDED.matcher(line).find())
+        .flatMap(line -> FLOW.matcher(line).results())
+        .map(found -> new Flow(found.group(1), Integer.parseInt(found.group(2)), found.group(3)))
+        .distinct()
+        .filter(isStranded)
+        .forEach(
+            flow ->
+                Programs.run(
+                    "conntrack -D %s --orig-dst %s --orig-port-dst %s --reply-src %s"
+                        .formatted(filter, flow.asked(), flow.port(), flow.answering())));
   }
 }

@@ -4,6 +4,7 @@ import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.mesh.NameRules;
 import dev.waggle.agent.core.mesh.PlannedWiring;
+import dev.waggle.agent.core.mesh.TcpFlows;
 import dev.waggle.agent.core.mesh.TunnelIntake;
 import dev.waggle.agent.core.mesh.UdpFlows;
 import dev.waggle.agent.core.network.Audit;
@@ -14,7 +15,6 @@ import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.ClusterId;
-import dev.waggle.model.net.Ipv6Pool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +115,7 @@ final class MeshKernel {
                     ipv6.lacksPortModules(plan, rewires),
                     proxies.ports()),
                 before
-                    .filter(old -> ipv6Pools(old).equals(ipv6Pools(plan)))
+                    .filter(old -> old.ipv6Pools().equals(plan.ipv6Pools()))
                     .map(any -> rules.last())
                     .orElse(List.of())),
             inspects);
@@ -137,6 +137,7 @@ final class MeshKernel {
     troubles.addAll(ipv6.troubles(plan));
     troubles.addAll(names.publish(inspects));
     despite(troubles, () -> flows.keep(new UdpFlows(plan), rewritten, host));
+    before.ifPresent(old -> despite(troubles, () -> flows.forget(new TcpFlows(old, plan), host)));
     inEffect = Optional.of(plan);
     return troubles;
   }
@@ -215,10 +216,6 @@ final class MeshKernel {
                 .filter(advice -> !engineRestarts)
                 .ifPresent(troubles::add));
     return troubles;
-  }
-
-  private static List<Ipv6Pool> ipv6Pools(MeshPlan plan) {
-    return plan.dualStacks().stream().map(MeshPlan.DualStack::pool).toList();
   }
 
   private static Set<String> serving(MeshPlan plan) {

@@ -11,11 +11,13 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The part of a plan that grows with the members: neighbours, and the tasks of each load balancer.
@@ -143,6 +145,22 @@ public final class Endpoints {
   /** All addresses on other machines; those that are equal share a shard. */
   Bag<Neighbour> neighbours() {
     return neighbours;
+  }
+
+  /** The addresses that tasks have given up. A task keeps its own until it has ended. */
+  Set<String> releasedSince(Endpoints before) {
+    CollectionDiff<MemberRow> rows = CollectionDiff.between(before.members, members, BY_ID);
+    Set<String> released = addressesOfTasks(rows.gone());
+    released.removeAll(addressesOfTasks(rows.come()));
+    return released;
+  }
+
+  private static Set<String> addressesOfTasks(List<MemberRow> members) {
+    return members.stream()
+        .filter(member -> member.service().isPresent())
+        .flatMap(member -> member.addresses().stream())
+        .map(MemberRow.Address::ip)
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   /** For each encrypted network, the tunnel addresses of the machines that are on it. */

@@ -115,6 +115,10 @@ public record MeshPlan(
         .toList();
   }
 
+  public List<Ipv6Pool> ipv6Pools() {
+    return dualStacks().stream().map(DualStack::pool).toList();
+  }
+
   /** The first ingress network, and then its extensions. */
   List<NetworkRow> ingresses() {
     return networks.stream()

@@ -25,9 +25,14 @@ public final class MeshRules {
   /** The families that have a table. */
   public static final List<String> FAMILIES = List.of("ip", "ip6", "bridge", "arp");
 
-  /** Five days, which is also the kernel's default. */
+  /**
+   * An open connection may be idle for five days, which is also the kernel's default. An unanswered
+   * connect expires soon: until then its retries, and every connect from the same source port, go
+   * to the same task, which may be dead. The kernel never updates such an object, so another policy
+   * needs another name.
+   */
   private static final String TIMEOUT =
-      "ct timeout long { protocol tcp; l3proto %s; policy = { established : 432000 }; }";
+      "ct timeout balanced { protocol tcp; l3proto %s; policy = { syn_sent : 2, established : 432000 }; }";
 
   static final String ANY_BRIDGE = quoted(Devices.BRIDGES + "*");
   static final String ANY_VXLAN = quoted(Devices.VXLANS + "*");
@@ -84,7 +89,8 @@ public final class MeshRules {
     this.ip6 = successor("ip6", before);
     this.plan = plan;
     this.longLived =
-        Optional.of("meta l4proto tcp ct timeout set \"long\"").filter(rule -> host.hasTimeouts());
+        Optional.of("meta l4proto tcp ct timeout set \"balanced\"")
+            .filter(rule -> host.hasTimeouts());
   }
 
   private static RuleTable successor(String family, List<RuleTable> before) {

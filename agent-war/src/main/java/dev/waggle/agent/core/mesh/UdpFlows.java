@@ -22,18 +22,10 @@ public final class UdpFlows {
   private final Map<Integer, List<MeshPlan.Backend>> byPort = new HashMap<>();
   private final List<Ipv6Pool> ipv6 = new ArrayList<>();
 
-  /**
-   * Flows that the kernel tracks.
-   *
-   * @param asked the address that their senders use
-   * @param answering the one that it is translated to
-   */
-  public record Flow(String asked, int port, String answering) {}
-
   private UdpFlows() {}
 
   public UdpFlows(MeshPlan plan) {
-    plan.dualStacks().forEach(network -> ipv6.add(network.pool()));
+    ipv6.addAll(plan.ipv6Pools());
     plan.virtuals().forEach(one -> byVip.put(one.ip(), one.targets()));
     plan.published().stream()
         .filter(one -> one.port().protocol() == PortProtocol.UDP)
@@ -43,10 +35,6 @@ public final class UdpFlows {
   /** Those that its flows may have, as {@code conntrack} names them. */
   public List<String> families() {
     return ipv6.isEmpty() ? List.of("ipv4") : List.of("ipv4", "ipv6");
-  }
-
-  private String asIpv4(String address) {
-    return ipv6.stream().flatMap(pool -> pool.ipv4(address).stream()).findFirst().orElse(address);
   }
 
   /** Whether the change from {@code before} can have left a flow behind. */
@@ -81,7 +69,7 @@ public final class UdpFlows {
    * @param own tells the host's addresses: its questions to the same port elsewhere are left alone
    */
   public boolean isStranded(Flow tracked, UdpFlows before, Predicate<String> own) {
-    Flow flow = new Flow(asIpv4(tracked.asked()), tracked.port(), asIpv4(tracked.answering()));
+    Flow flow = tracked.inIpv4(ipv6);
     if (byVip.containsKey(flow.asked()) || before.byVip.containsKey(flow.asked())) {
       return !byVip.getOrDefault(flow.asked(), List.of()).contains(flow.answering());
     }

@@ -190,6 +190,52 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
     assertThat(world.peer("blogdb", "again flow")).startsWith("web1");
   }
 
+  /** Clients behind a proxy or a NAT soon use a source port again. */
+  @Test
+  void a_connect_that_a_dead_task_never_answered_does_not_tie_its_source_port_to_that_task() {
+    String byPort = "open tied tcp 10.71.0.3 8080 10.71.0.9 20001";
+    String byVip = "open tied tcp 10.200.1.2 80 0.0.0.0 20001";
+    tell(Shop.with("web1", Duty.LEAVING));
+    whileSilent(
+        "web2",
+        () -> {
+          assertThat(world.peer("host9", byPort)).isEqualTo(SILENCE);
+          assertThat(world.peer("blogdb", byVip)).isEqualTo(SILENCE);
+
+          tell(Shop.with("web2", Duty.LEAVING));
+
+          await().atMost(BUDGET).until(() -> world.peer("host9", byPort).startsWith("web1"));
+          await().atMost(BUDGET).until(() -> world.peer("blogdb", byVip).startsWith("web1"));
+        });
+  }
+
+  @Test
+  void a_connection_to_a_task_that_has_ended_without_closing_it_is_reset() {
+    tell(Shop.with("web1", Duty.LEAVING));
+    assertThat(world.peer("host9", "open left tcp 10.71.0.3 8080")).startsWith("web2");
+    assertThat(world.peer("blogdb", "open left tcp 10.200.1.2 80")).startsWith("web2");
+    whileSilent(
+        "web2",
+        () -> {
+          tell(Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web2"))));
+
+          assertThat(world.peer("host9", "again left")).isEqualTo("ECONNRESET");
+          assertThat(world.peer("blogdb", "again left")).isEqualTo("ECONNRESET");
+        });
+  }
+
+  /** As if its machine had lost power. */
+  private static void whileSilent(String task, Runnable scene) {
+    world.sh(
+        task,
+        "nft 'add table ip off; add chain ip off in { type filter hook input priority 0; policy drop; }'");
+    try {
+      scene.run();
+    } finally {
+      world.sh(task, "nft delete table ip off");
+    }
+  }
+
   @Test
   void a_port_of_the_host_is_said_and_not_stolen_and_a_published_one_is_not_given_away() {
     ServiceRow greedy =

@@ -2,7 +2,6 @@ package dev.waggle.agent.core.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.agent.core.mesh.UdpFlows.Flow;
 import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.Shop;
@@ -154,6 +153,36 @@ class MeshChangesTest {
         .singleElement()
         .asString()
         .contains("10.200.1.248/29", "--ip");
+  }
+
+  @Test
+  void connections_to_a_task_are_kept_while_it_stops() {
+    MeshPlan before = plan(Shop.TABLE);
+
+    assertThat(new TcpFlows(before, plan(Shop.with("web1", Duty.LEAVING))).mayBeStranded())
+        .isFalse();
+    assertThat(new TcpFlows(before, plan(Shop.with("web2", Duty.LEAVING))).mayBeStranded())
+        .isFalse();
+  }
+
+  @Test
+  void balanced_connections_to_an_ended_task_of_this_or_another_machine_are_stranded() {
+    NetworkTable ended =
+        Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web1"), Shop.id("web2")));
+    TcpFlows flows = new TcpFlows(plan(Shop.TABLE), plan(ended));
+
+    assertThat(
+            List.of(
+                new Flow("10.71.0.1", 8080, "10.200.0.11"),
+                new Flow("10.71.0.1", 8080, "10.200.0.12"),
+                new Flow("10.200.1.2", 80, "10.200.1.12")))
+        .allMatch(flow -> flows.isStranded(flow, "10.71.0.1"::equals));
+    assertThat(
+            List.of(
+                new Flow("10.71.0.1", 8080, "10.200.0.13"),
+                new Flow("10.71.0.1", 2222, "10.200.0.12"),
+                new Flow("192.0.2.1", 8080, "10.200.0.12")))
+        .noneMatch(flow -> flows.isStranded(flow, "10.71.0.1"::equals));
   }
 
   @Test

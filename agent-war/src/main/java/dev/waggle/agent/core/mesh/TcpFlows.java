@@ -1,0 +1,37 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.mesh.MeshPlan.HostPort;
+import dev.waggle.model.spec.network.PortProtocol;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Which TCP connections the kernel must forget after a change: those to a task that has ended. If
+ * its machine died, nobody has closed them. Their clients would hang, and a new connection from the
+ * same source port would go to the old address.
+ */
+public final class TcpFlows {
+  private final MeshPlan before;
+  private final Set<String> released;
+
+  public TcpFlows(MeshPlan before, MeshPlan now) {
+    this.before = before;
+    this.released = now.endpoints().releasedSince(before.endpoints());
+  }
+
+  public boolean mayBeStranded() {
+    return !released.isEmpty();
+  }
+
+  /**
+   * @param own tells the host's addresses. What others have translated is left alone
+   */
+  public boolean isStranded(Flow tracked, Predicate<String> own) {
+    Flow flow = tracked.inIpv4(before.ipv6Pools());
+    HostPort port = new HostPort(PortProtocol.TCP, flow.port());
+    return released.contains(flow.answering())
+        && (before.virtuals().stream().anyMatch(virtual -> virtual.ip().equals(flow.asked()))
+            || (own.test(tracked.asked())
+                && before.published().stream().anyMatch(one -> one.port().equals(port))));
+  }
+}
