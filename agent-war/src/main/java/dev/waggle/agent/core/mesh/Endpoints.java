@@ -147,11 +147,12 @@ public final class Endpoints {
     return neighbours;
   }
 
-  /** The addresses that tasks have given up. A task keeps its own until it has ended. */
+  /** The addresses that tasks of other machines have given up: nothing reaches them any more. */
   Set<String> releasedSince(Endpoints before) {
     CollectionDiff<MemberRow> rows = CollectionDiff.between(before.members, members, BY_ID);
     Set<String> released = addressesOfTasks(rows.gone());
     released.removeAll(addressesOfTasks(rows.come()));
+    released.removeAll(addressesOfTasks(before.own));
     return released;
   }
 

@@ -8,7 +8,8 @@ import java.util.function.Predicate;
 /**
  * Which TCP connections the kernel must forget after a change: those to a task that has ended. If
  * its machine died, nobody has closed them. Their clients would hang, and a new connection from the
- * same source port would go to the old address.
+ * same source port would go to the old address. A task of this machine closes its own, and may
+ * still be answering.
  */
 public final class TcpFlows {
   private final MeshPlan before;

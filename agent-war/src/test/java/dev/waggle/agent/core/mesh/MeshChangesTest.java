@@ -166,19 +166,19 @@ class MeshChangesTest {
   }
 
   @Test
-  void balanced_connections_to_an_ended_task_of_this_or_another_machine_are_stranded() {
+  void balanced_connections_to_an_ended_task_of_another_machine_are_stranded() {
     NetworkTable ended =
         Shop.TABLE.changed(NetworkTable.EMPTY, List.of(Shop.id("web1"), Shop.id("web2")));
     TcpFlows flows = new TcpFlows(plan(Shop.TABLE), plan(ended));
 
     assertThat(
             List.of(
-                new Flow("10.71.0.1", 8080, "10.200.0.11"),
                 new Flow("10.71.0.1", 8080, "10.200.0.12"),
                 new Flow("10.200.1.2", 80, "10.200.1.12")))
         .allMatch(flow -> flows.isStranded(flow, "10.71.0.1"::equals));
     assertThat(
             List.of(
+                new Flow("10.71.0.1", 8080, "10.200.0.11"), // here, and it may still be stopping
                 new Flow("10.71.0.1", 8080, "10.200.0.13"),
                 new Flow("10.71.0.1", 2222, "10.200.0.12"),
                 new Flow("192.0.2.1", 8080, "10.200.0.12")))
