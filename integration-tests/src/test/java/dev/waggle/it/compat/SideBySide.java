@@ -42,25 +42,22 @@ final class SideBySide {
 
   /** Plays it on Docker only, and keeps the answers. */
   void record(Path recording) throws Exception {
-    Swarms.OF_ARTICLE.alone(() -> new Recording(Recording.versions(), onDocker()).write(recording));
+    Hosts.assumePossible();
+    new Recording(Recording.versions(), onDocker()).write(recording);
   }
 
   void playBeside(Path recording) throws Exception {
-    Swarms.OF_ARTICLE.alone(
-        () -> {
-          docker = Recording.read(recording, Recording.versions());
-          onWaggle();
-        });
+    Hosts.assumePossible();
+    docker = Recording.read(recording, Recording.versions());
+    onWaggle();
   }
 
   void playBesideDocker() throws Exception {
-    Swarms.OF_ARTICLE.alone(
-        () -> {
-          CompletableFuture<Answers> live =
-              CompletableFuture.supplyAsync(this::onDocker, play -> new Thread(play).start());
-          onWaggle();
-          docker = live.join();
-        });
+    Hosts.assumePossible();
+    CompletableFuture<Answers> live =
+        CompletableFuture.supplyAsync(this::onDocker, play -> new Thread(play).start());
+    onWaggle();
+    docker = live.join();
   }
 
   private Answers onDocker() {

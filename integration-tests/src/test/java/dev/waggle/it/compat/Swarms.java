@@ -1,6 +1,5 @@
 package dev.waggle.it.compat;
 
-import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -28,23 +27,6 @@ public final class Swarms {
     this.dockerNetwork = dockerNetwork;
     this.waggle = waggle;
     this.waggleNetwork = waggleNetwork;
-  }
-
-  /** Something to do on them. */
-  @FunctionalInterface
-  public interface Play {
-    void play() throws Exception;
-  }
-
-  /** Does it, or skips the test and says why that cannot be. */
-  public void alone(Play play) throws Exception {
-    Hosts.assumePossible();
-    // Names of machines are the same in every run: two runs at once would be in each other's way.
-    try (RandomAccessFile alone =
-        new RandomAccessFile(TEMP.resolve("waggle-" + waggle + ".lock").toFile(), "rw")) {
-      alone.getChannel().lock();
-      play.play();
-    }
   }
 
   public Swarm ofDocker() {

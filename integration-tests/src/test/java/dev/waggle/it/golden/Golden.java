@@ -49,26 +49,24 @@ final class Golden {
    * Plays on five machines into an emptied directory, or skips the test and says what is missing.
    */
   static void play(Transcript transcript, SortedSet<String> sections) throws Exception {
-    Swarms.OF_RECORDINGS.alone(
-        () -> {
-          Hosts.assumeInstalled("python3");
-          Clients clients = new Clients();
-          if (sections.contains("15")) {
-            clients.assumeDockerPy();
-          }
-          // Many recorded answers are the engine's own.
-          Path dockerd = Clients.find("dockerd", "version 20.10.");
-          long seed = Long.getLong("waggle.golden.seed", seedOfCommit());
-          Trees.delete(transcript.directory());
-          Judge judge = new Judge();
-          new Replay(
-                  Swarms.OF_RECORDINGS.ofWaggle(dockerd),
-                  clients,
-                  seed,
-                  transcript,
-                  pair -> judge.on(pair).unlisted().isEmpty())
-              .play(Walk.through(sections));
-        });
+    Hosts.assumePossible();
+    Hosts.assumeInstalled("python3");
+    Clients clients = new Clients();
+    if (sections.contains("15")) {
+      clients.assumeDockerPy();
+    }
+    // Many recorded answers are the engine's own.
+    Path dockerd = Clients.find("dockerd", "version 20.10.");
+    long seed = Long.getLong("waggle.golden.seed", seedOfCommit());
+    Trees.delete(transcript.directory());
+    Judge judge = new Judge();
+    new Replay(
+            Swarms.OF_RECORDINGS.ofWaggle(dockerd),
+            clients,
+            seed,
+            transcript,
+            pair -> judge.on(pair).unlisted().isEmpty())
+        .play(Walk.through(sections));
   }
 
   /** The same in every build of one commit. Without git it is always the same. */

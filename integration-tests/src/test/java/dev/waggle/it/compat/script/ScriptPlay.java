@@ -3,6 +3,7 @@ package dev.waggle.it.compat.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.compat.Answers;
+import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Recording;
 import dev.waggle.it.compat.Swarm;
 import dev.waggle.it.compat.Swarms;
@@ -47,7 +48,8 @@ final class ScriptPlay {
 
   /** Plays all on Docker and keeps what it answers. */
   void record() throws Exception {
-    Swarms.OF_SCRIPTS.alone(() -> playOn("docker", Swarms.OF_SCRIPTS.ofDocker(), docker));
+    Hosts.assumePossible();
+    playOn("docker", Swarms.OF_SCRIPTS.ofDocker(), docker);
     docker.forEach(
         (script, answers) -> new Recording(of, whole(answers.join())).write(file(script)));
   }
@@ -70,18 +72,16 @@ final class ScriptPlay {
         play.getValue().complete(recorded(play.getKey()));
       }
     }
-    Swarms.OF_SCRIPTS.alone(
-        () -> {
-          ExecutorService both = Executors.newFixedThreadPool(2);
-          if (live) {
-            both.execute(() -> playOn("docker", Swarms.OF_SCRIPTS.ofDocker(), docker));
-          }
-          both.execute(() -> playOn("waggle", Swarms.OF_SCRIPTS.ofWaggle(), waggle));
-          both.shutdown();
-          if (!both.awaitTermination(60, TimeUnit.MINUTES)) {
-            throw new AssertionError("did not end");
-          }
-        });
+    Hosts.assumePossible();
+    ExecutorService both = Executors.newFixedThreadPool(2);
+    if (live) {
+      both.execute(() -> playOn("docker", Swarms.OF_SCRIPTS.ofDocker(), docker));
+    }
+    both.execute(() -> playOn("waggle", Swarms.OF_SCRIPTS.ofWaggle(), waggle));
+    both.shutdown();
+    if (!both.awaitTermination(60, TimeUnit.MINUTES)) {
+      throw new AssertionError("did not end");
+    }
   }
 
   /** What Docker answered to just this script, drawn from this seed, through this client. */
