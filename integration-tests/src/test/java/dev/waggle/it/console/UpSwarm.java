@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.it.compat.Command;
 import dev.waggle.it.container.Trees;
 import dev.waggle.it.container.UnixHttp;
+import dev.waggle.manager.core.decision.Undecided;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,15 +108,24 @@ final class UpSwarm implements AutoCloseable {
     return send("GET", path, "");
   }
 
-  /** Sends it to the first node, and insists on success. */
+  /**
+   * Sends it to the first node, and insists on success. A busy machine may pause the leader until
+   * another is elected, so what was refused for that reason is sent again.
+   */
   JsonNode send(String method, String path, String json) {
-    try {
-      UnixHttp.Answer answer = api(1).send(method, path, json);
-      assertThat(answer.status()).as("%s %s: %s", method, path, answer.body()).isLessThan(300);
-      return answer.json();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UnixHttp.Answer answer =
+        await("a leader")
+            .pollDelay(Duration.ZERO)
+            .pollInSameThread()
+            .until(() -> api(1).send(method, path, json), given -> !metElection(given));
+    assertThat(answer.status()).as("%s %s: %s", method, path, answer.body()).isLessThan(300);
+    return answer.json();
+  }
+
+  private static boolean metElection(UnixHttp.Answer answer) {
+    return answer.status() >= 500
+        && Stream.of(Undecided.NO_LEADER, Undecided.LOST_LEADERSHIP)
+            .anyMatch(refusal -> answer.body().contains(refusal.message()));
   }
 
   int leader() {
