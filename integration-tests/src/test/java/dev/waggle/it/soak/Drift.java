@@ -2,6 +2,7 @@ package dev.waggle.it.soak;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Compares two measurements. */
 record Drift(Measurement before, Measurement after) {
@@ -11,7 +12,7 @@ record Drift(Measurement before, Measurement after) {
       for (Figure figure : Figure.values()) {
         long tolerance =
             figure.tolerance(
-                machine.equals(after.leader()) && !machine.equals(before.leader()),
+                growsAsLeader(machine, figure),
                 machine.equals(after.cache()) && !machine.equals(before.cache()));
         if (after.of(machine, figure) - before.of(machine, figure) > tolerance) {
           found.add(
@@ -21,6 +22,14 @@ record Drift(Measurement before, Measurement after) {
       }
     }
     return found;
+  }
+
+  /** The classes that a leader has loaded stay when its term ends. */
+  private boolean growsAsLeader(String machine, Figure figure) {
+    boolean keepsClasses =
+        figure == Figure.HEAP && after.electionsOf(machine) > before.electionsOf(machine);
+    return !before.leaders().equals(Set.of(machine))
+        && (after.leaders().contains(machine) || keepsClasses);
   }
 
   List<String> table() {

@@ -1,5 +1,6 @@
 package dev.waggle.it.soak;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.compat.Command;
@@ -9,8 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -46,8 +49,35 @@ record Gauges(Site site) {
 
   /**
    * @param moment names the directory of the files
+   * @param cache the machine that runs the cache
    */
-  Map<String, Map<Figure, Long>> measure(String moment) throws IOException, InterruptedException {
+  Measurement measure(String moment, String cache) throws IOException, InterruptedException {
+    Map<String, Long> elections = elections();
+    Set<String> leaders = new HashSet<>(Set.of(site.name(site.swarm().leader())));
+    Map<String, Map<Figure, Long>> figures = figures(moment);
+    elections().entrySet().stream()
+        .filter(won -> !won.getValue().equals(elections.get(won.getKey())))
+        .forEach(won -> leaders.add(won.getKey()));
+    return new Measurement(figures, leaders, elections, cache);
+  }
+
+  /** From the logs, since a term may be over before anybody asks who leads. */
+  private Map<String, Long> elections() throws IOException {
+    Map<String, Long> won = new TreeMap<>();
+    for (int host : site.swarm().machines()) {
+      Path log = site.hosts().directory(host).resolve("node.log");
+      won.put(
+          site.name(host),
+          Files.readAllLines(log, ISO_8859_1).stream()
+              .filter(line -> line.contains("this manager leads in term"))
+              .count());
+    }
+    assertThat(won.values()).as("elections in the logs").anyMatch(count -> count > 0);
+    return won;
+  }
+
+  private Map<String, Map<Figure, Long>> figures(String moment)
+      throws IOException, InterruptedException {
     Path directory = Files.createDirectories(Site.RESULTS.resolve(moment));
     Map<String, Map<Figure, Long>> all = new TreeMap<>();
     for (int sample = 1; sample <= SAMPLES; sample++) {

@@ -165,10 +165,7 @@ final class Soak {
           shop.awaitBalanced();
           recover();
           Measurement measured =
-              new Measurement(
-                  new Gauges(site).measure(moment),
-                  site.name(site.swarm().leader()),
-                  site.name(shop.machinesOf("cache").get(0)));
+              new Gauges(site).measure(moment, site.name(shop.machinesOf("cache").get(0)));
           measurements.add(measured);
           return measured.roles();
         });
