@@ -28,6 +28,7 @@ class ArticleCompatIT {
 
   @BeforeAll
   static void play() throws Exception {
+    Hosts.assumePossible();
     if (Boolean.getBoolean("waggle.compat.record")) {
       ARTICLE.record(RECORDING);
       abort("Docker's answers were recorded, Waggle was not asked");

@@ -42,18 +42,15 @@ final class SideBySide {
 
   /** Plays it on Docker only, and keeps the answers. */
   void record(Path recording) throws Exception {
-    Hosts.assumePossible();
     new Recording(Recording.versions(), onDocker()).write(recording);
   }
 
   void playBeside(Path recording) throws Exception {
-    Hosts.assumePossible();
     docker = Recording.read(recording, Recording.versions());
     onWaggle();
   }
 
   void playBesideDocker() throws Exception {
-    Hosts.assumePossible();
     CompletableFuture<Answers> live =
         CompletableFuture.supplyAsync(this::onDocker, play -> new Thread(play).start());
     onWaggle();

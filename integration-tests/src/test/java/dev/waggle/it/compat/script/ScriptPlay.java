@@ -3,7 +3,6 @@ package dev.waggle.it.compat.script;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.it.compat.Answers;
-import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Recording;
 import dev.waggle.it.compat.Swarm;
 import dev.waggle.it.compat.Swarms;
@@ -48,7 +47,6 @@ final class ScriptPlay {
 
   /** Plays all on Docker and keeps what it answers. */
   void record() throws Exception {
-    Hosts.assumePossible();
     playOn("docker", Swarms.OF_SCRIPTS.ofDocker(), docker);
     docker.forEach(
         (script, answers) -> new Recording(of, whole(answers.join())).write(file(script)));
@@ -72,7 +70,6 @@ final class ScriptPlay {
         play.getValue().complete(recorded(play.getKey()));
       }
     }
-    Hosts.assumePossible();
     ExecutorService both = Executors.newFixedThreadPool(2);
     if (live) {
       both.execute(() -> playOn("docker", Swarms.OF_SCRIPTS.ofDocker(), docker));
