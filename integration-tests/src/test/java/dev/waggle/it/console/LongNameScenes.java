@@ -2,7 +2,9 @@ package dev.waggle.it.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,9 @@ abstract class LongNameScenes {
   private final Browser browser;
   private final List<String> clipped = new ArrayList<>();
 
+  /** The newest first: a network that is in use cannot be removed. */
+  private final Deque<String> created = new ArrayDeque<>();
+
   LongNameScenes(Shop shop) {
     this.shop = shop;
     this.browser = shop.browser;
@@ -31,8 +36,8 @@ abstract class LongNameScenes {
 
   @Test
   void no_text_is_clipped() {
-    deploy();
     try {
+      deploy();
       shop.signIn("annabella.wolfeschlegelsteinhausen", "administrator");
       links("nav[aria-label=Main] a").forEach(this::check);
       check("#/services/" + NAME);
@@ -43,9 +48,7 @@ abstract class LongNameScenes {
       assertThat(clipped).isEmpty();
     } finally {
       setAvailability("active");
-      for (String kind : List.of("services", "secrets", "configs", "networks")) {
-        shop.swarm.send("DELETE", "/" + kind + "/" + NAME, "");
-      }
+      created.forEach(kind -> shop.swarm.send("DELETE", "/" + kind + "/" + NAME, ""));
       shop.signIn("anna", "administrator");
     }
   }
@@ -72,6 +75,7 @@ abstract class LongNameScenes {
 
   private void create(String kind, String members) {
     shop.swarm.send("POST", "/" + kind + "/create", "{" + NAMED + "," + members + "}");
+    created.push(kind);
   }
 
   private void setAvailability(String value) {
