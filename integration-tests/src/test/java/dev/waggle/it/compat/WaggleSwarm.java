@@ -60,6 +60,11 @@ public final class WaggleSwarm implements Swarm {
     return hosts.directory(host).resolve("w");
   }
 
+  /** What the node has printed, in all its runs. */
+  public Path log(int host) {
+    return hosts.directory(host).resolve("node.log");
+  }
+
   @Override
   public void start(int machines) {
     hosts.up(machines);
@@ -102,9 +107,7 @@ public final class WaggleSwarm implements Swarm {
     ProcessBuilder builder =
         new ProcessBuilder(line)
             .redirectErrorStream(true)
-            .redirectOutput(
-                ProcessBuilder.Redirect.appendTo(
-                    hosts.directory(host).resolve("node.log").toFile()));
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log(host).toFile()));
     builder.environment().putAll(hosts.environment());
     builder.environment().putAll(preparation.apply(host));
     builder.environment().put("WAGGLE_HOME", build.node().toString());

@@ -24,12 +24,10 @@ record Drift(Measurement before, Measurement after) {
     return found;
   }
 
-  /** The classes that a leader has loaded stay when its term ends. */
   private boolean growsAsLeader(String machine, Figure figure) {
-    boolean keepsClasses =
-        figure == Figure.HEAP && after.electionsOf(machine) > before.electionsOf(machine);
+    boolean hasLed = after.electionsOf(machine) > before.electionsOf(machine);
     return !before.leaders().equals(Set.of(machine))
-        && (after.leaders().contains(machine) || keepsClasses);
+        && (after.leaders().contains(machine) || (hasLed && figure.outlastsTerm()));
   }
 
   List<String> table() {

@@ -30,6 +30,11 @@ enum Figure {
     return label;
   }
 
+  /** The classes that a leader has loaded stay when its term ends. */
+  boolean outlastsTerm() {
+    return this == HEAP;
+  }
+
   /** By how much it may grow on a machine that has since become the leader, or got the cache. */
   long tolerance(boolean newLeader, boolean newCache) {
     return tolerance + (newLeader ? ofLeader : 0) + (newCache ? ofCache : 0);

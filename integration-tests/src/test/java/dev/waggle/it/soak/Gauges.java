@@ -65,10 +65,9 @@ record Gauges(Site site) {
   private Map<String, Long> elections() throws IOException {
     Map<String, Long> won = new TreeMap<>();
     for (int host : site.swarm().machines()) {
-      Path log = site.hosts().directory(host).resolve("node.log");
       won.put(
           site.name(host),
-          Files.readAllLines(log, ISO_8859_1).stream()
+          Files.readAllLines(site.nodes().log(host), ISO_8859_1).stream()
               .filter(line -> line.contains("this manager leads in term"))
               .count());
     }
