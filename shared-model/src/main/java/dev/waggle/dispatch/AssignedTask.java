@@ -1,5 +1,6 @@
 package dev.waggle.dispatch;
 
+import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.object.Task;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param registryAuth credentials for pulling, of a registry secret or the client: base64 of JSON
  * @param run as the leader has checked them. An older leader passes the label on unchecked, so no
  *     agent may read it
+ * @param data empty if there is nothing to guard, and from older versions
  */
 @RecordBuilder
 public record AssignedTask(
@@ -29,7 +31,8 @@ public record AssignedTask(
     Map<String, String> serviceLabels,
     List<PortConfig> ports,
     Optional<String> registryAuth,
-    Optional<RunOptions> run)
+    Optional<RunOptions> run,
+    Optional<DataGuard> data)
     implements AssignedTaskBuilder.With {
   public AssignedTask {
     serviceLabels = Copies.of(serviceLabels);
@@ -42,7 +45,7 @@ public record AssignedTask(
   /** A task of a service without labels. */
   public AssignedTask(
       Task task, String serviceName, List<PortConfig> ports, Optional<String> registryAuth) {
-    this(task, serviceName, Map.of(), ports, registryAuth, Optional.empty());
+    this(task, serviceName, Map.of(), ports, registryAuth, Optional.empty(), Optional.empty());
   }
 
   public TaskId id() {

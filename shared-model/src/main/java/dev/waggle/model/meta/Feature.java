@@ -26,7 +26,9 @@ public enum Feature {
   CLUSTER_VOLUMES(5, "a cluster volume"),
   POLICIES(5, "this label or setting"),
   EXTERNAL_CA(5, "an external CA"),
-  STACK_REVISIONS(5, "deploying a stack with revisions");
+  STACK_REVISIONS(5, "deploying a stack with revisions"),
+  // 0.4
+  LOCAL_DATA(6, "this label or setting for volumes");
 
   private static final long NO_FORMAT = 0;
 

@@ -12,6 +12,7 @@ import dev.waggle.model.object.service.Trial;
 import dev.waggle.model.object.volume.VolumeAttachment;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -61,6 +62,15 @@ public record Task(
 
   public TaskState state() {
     return status.state();
+  }
+
+  /** The volumes of its container that its spec does not name, once its node has told them. */
+  public List<String> anonymousVolumes() {
+    return status
+        .containerStatus()
+        .flatMap(ContainerStatus::bookkeeping)
+        .map(ContainerStatus.Bookkeeping::volumes)
+        .orElse(List.of());
   }
 
   public Optional<TaskMove> openMove() {

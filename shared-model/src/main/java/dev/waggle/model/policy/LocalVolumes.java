@@ -51,9 +51,30 @@ public final class LocalVolumes {
   private static Stream<String> names(String service, TaskSpec task, long slot) {
     return task.containerOrEmpty().mountsOrEmpty().stream()
         .filter(LocalVolumes::isLocal)
-        .flatMap(mount -> mount.source().filter(name -> !name.isEmpty()).stream())
-        .map(name -> SLOT.matcher(name).replaceAll(Long.toString(slot)))
-        .map(name -> SERVICE.matcher(name).replaceAll(Matcher.quoteReplacement(service)));
+        .map(mount -> source(service, mount, slot))
+        .filter(name -> !name.isEmpty());
+  }
+
+  /** With the two templates that mean the same on each node. */
+  static String source(String service, Mount mount, long slot) {
+    String source = mount.source().orElse("");
+    return source.contains("{{")
+        ? SERVICE
+            .matcher(SLOT.matcher(source).replaceAll(Long.toString(slot)))
+            .replaceAll(Matcher.quoteReplacement(service))
+        : source;
+  }
+
+  /** Of a volume with the options {@code o=bind} and {@code device=PATH}. */
+  static Optional<String> boundDirectory(Mount mount) {
+    Map<String, String> options = driver(mount).flatMap(Driver::options).orElse(Map.of());
+    return Optional.ofNullable(options.get("device"))
+        .filter(
+            path ->
+                path.startsWith("/")
+                    && !path.contains("{{")
+                    && options.getOrDefault("o", "").contains("bind"))
+        .map(LocalData::normalized);
   }
 
   /** Refuses a service of which no volume, or not each, can be pinned. */

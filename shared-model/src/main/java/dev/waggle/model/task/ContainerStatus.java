@@ -1,4 +1,24 @@
 package dev.waggle.model.task;
 
+import java.util.List;
+import java.util.Optional;
+
 /** The container behind a task; the identity is empty until it exists. */
-public record ContainerStatus(String containerId, long pid, long exitCode) {}
+public record ContainerStatus(
+    String containerId, long pid, long exitCode, Optional<Bookkeeping> bookkeeping) {
+  /**
+   * What only managers learn. Older versions neither report nor keep it.
+   *
+   * @param volumes the names of the container's volumes that its spec does not name: anonymous ones
+   *     and those of its image
+   */
+  public record Bookkeeping(List<String> volumes) {
+    public Bookkeeping {
+      volumes = List.copyOf(volumes);
+    }
+  }
+
+  public ContainerStatus(String containerId, long pid, long exitCode) {
+    this(containerId, pid, exitCode, Optional.empty());
+  }
+}

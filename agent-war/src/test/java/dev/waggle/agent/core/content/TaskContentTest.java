@@ -90,6 +90,7 @@ class TaskContentTest {
         Map.of("tier", "front"),
         List.of(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -170,7 +170,8 @@ public final class AssignmentPlanner {
         login(state, task)
             .map(data -> RegistryAccount.of(data).authFor(image))
             .or(spec::registryAuth),
-        spec.policiesOrNone().run());
+        spec.policiesOrNone().run(),
+        Optional.empty());
   }
 
   /** The content of the task's registry secret. A task that runs or is to stop pulls no more. */

@@ -108,6 +108,7 @@ class FieldEffectsTest {
         stored.labelsOrEmpty(),
         stored.endpointSpec().map(EndpointSpec::portsOrEmpty).orElse(List.of()),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -1,0 +1,34 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.spec.volume.Mount;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The names under which a slot keeps its anonymous volumes and its image's {@code VOLUME}s, such as
+ * {@code shop_db.1.data-0a1b2c3d4e5f}. A manager knows no image, so it finds a slot's pins by their
+ * prefix.
+ */
+public final class AnonymousVolumes {
+  private static final Pattern NAME = Pattern.compile("([\\w-]+)\\.\\d+\\.[\\w-]*-\\p{XDigit}{12}");
+
+  private AnonymousVolumes() {}
+
+  public static String prefix(String service, long slot) {
+    return service + "." + slot + ".";
+  }
+
+  public static String name(String service, long slot, String target) {
+    return prefix(service, slot) + LocalData.nameOf(LocalData.normalized(target));
+  }
+
+  /** The name of the service, if the volume has such a name. */
+  public static Optional<String> serviceOf(String volume) {
+    return Optional.of(NAME.matcher(volume)).filter(Matcher::matches).map(name -> name.group(1));
+  }
+
+  public static boolean isAnonymous(Mount mount) {
+    return LocalVolumes.isLocal(mount) && mount.source().orElse("").isEmpty();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.waggle.model.policy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * A named local volume or a bind, as a task mounts it.
+ *
+ * @param key ends the node label that pins it: the volume's name, or one that stands for the path
+ * @param source the volume's name, or the bind's path
+ * @param path on the node: of a bind, or of a volume whose options bind a directory
+ */
+public record LocalData(
+    String key, String source, Optional<String> path, String target, boolean writable) {
+  private static final String PATH = "path.";
+  private static final Pattern PATH_KEY = Pattern.compile("path\\.[\\w-]*-\\p{XDigit}{12}");
+  private static final int MAX_STEM = 40;
+
+  /** Each machine has its own, and a task means that of its node. */
+  private static final Pattern OF_THE_SYSTEM =
+      Pattern.compile(
+          "/(proc|sys|dev|run|boot|bin|sbin|lib|lib64|usr/(s?bin|lib|share/zoneinfo)|etc/ssl/certs|var/run|var/lib/docker/containers)(/.*)?"
+              + "|/(|etc|tmp|usr|var|var/log|var/lib/docker|var/lib/docker/volumes)|.*\\.sock"
+              + "|/etc/(localtime|timezone|hosts|hostname|passwd|group|machine-id|os-release|resolv\\.conf)");
+
+  /** All that a task in this slot mounts, and that can be pinned. */
+  public static List<LocalData> of(String service, TaskSpec task, long slot) {
+    return task.containerOrEmpty().mountsOrEmpty().stream()
+        .flatMap(mount -> of(service, mount, slot).stream())
+        .toList();
+  }
+
+  public static Optional<LocalData> of(String service, Mount mount, long slot) {
+    String source = LocalVolumes.source(service, mount, slot);
+    String target = mount.target().orElse("");
+    boolean writable = !mount.readOnly().orElse(false);
+    if (LocalVolumes.isLocal(mount) && Labels.isVolumeName(source)) {
+      return Optional.of(
+          new LocalData(source, source, LocalVolumes.boundDirectory(mount), target, writable));
+    }
+    return Optional.of(normalized(source))
+        .filter(path -> mount.kind().equals(Optional.of(MountType.BIND)) && path.startsWith("/"))
+        .filter(path -> !path.contains("{{") && !OF_THE_SYSTEM.matcher(path).matches())
+        .map(path -> new LocalData(PATH + nameOf(path), path, Optional.of(path), target, writable));
+  }
+
+  public static LocalData volume(String name) {
+    return new LocalData(name, name, Optional.empty(), "", true);
+  }
+
+  public static boolean isKeyOfPath(String key) {
+    return PATH_KEY.matcher(key).matches();
+  }
+
+  /** Without repeated slashes, or one at the end. */
+  public static String normalized(String path) {
+    return path.contains("//") || path.endsWith("/")
+        ? path.replaceAll("/+", "/").replaceAll("(?<=.)/$", "")
+        : path;
+  }
+
+  /** Stored in labels and names of volumes, so the rule never changes. */
+  static String nameOf(String path) {
+    String stem = path.substring(path.lastIndexOf('/') + 1).replaceAll("[^\\w-]", "-");
+    return stem.substring(0, Math.min(stem.length(), MAX_STEM))
+        + UUID.nameUUIDFromBytes(path.getBytes(UTF_8)).toString().substring(23);
+  }
+
+  /** Whether two sources are the same, or one is a directory that contains the other. */
+  public static boolean overlap(String one, String other) {
+    return (one + "/").startsWith(other + "/") || (other + "/").startsWith(one + "/");
+  }
+
+  public boolean isBind() {
+    return source.startsWith("/");
+  }
+
+  /** Such as {@code volume shop_data} or {@code path /srv/shop/pgdata}. */
+  public String shown() {
+    return (isBind() ? "path " : "volume ") + source;
+  }
+}
