@@ -87,8 +87,9 @@ class Hosts:
 
     def start(self, host, command, environment, output):
         """Starts a command on a host; the process is the command's own, no shell stays between."""
-        inside = ["nsenter", "--net=/run/netns/" + self.name(host), "unshare", "--uts",
-                  "sh", "-c", 'hostname "$0"; exec "$@"', self.name(host)]
+        inside = ["nsenter", "--net=/run/netns/" + self.name(host),
+                  "--mount=/run/hosts-mounts/" + self.name(host), "unshare", "--uts",
+                  "sh", "-c", 'hostname "$0"; cd "$1"; shift; exec "$@"', self.name(host), os.getcwd()]
         with open(output, "ab") as out:
             return subprocess.Popen(
                 inside + command, env=environment, start_new_session=True,

@@ -19,6 +19,9 @@ import org.opentest4j.TestAbortedException;
  * namespaces, made by {@code tools/hosts}. They are numbered from 1.
  */
 public final class Hosts {
+  /** Each machine has its own directory there. All other paths are shared, as on NFS. */
+  public static final Path SRV = Path.of("/srv");
+
   private final Path script;
   private final String prefix;
   private final String network;
@@ -145,6 +148,11 @@ public final class Hosts {
 
   public Path directory(int host) {
     return dir.resolve(name(host));
+  }
+
+  /** Where a test finds what that machine sees as {@link #SRV}. It outlasts a power cut. */
+  public Path srv(int host) {
+    return directory(host).resolve("srv");
   }
 
   public Path engineSocket(int host) {

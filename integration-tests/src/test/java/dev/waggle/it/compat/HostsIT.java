@@ -1,0 +1,81 @@
+package dev.waggle.it.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the test hosts see of each other's files. If they saw all, no bind could fail in a test. */
+class HostsIT {
+  private static final Hosts HOSTS = Swarms.hosts("dirs", "10.39.0");
+
+  @BeforeAll
+  static void up() throws IOException {
+    Hosts.assumePossible();
+    HOSTS.up(2);
+  }
+
+  @AfterAll
+  static void down() {
+    HOSTS.down();
+  }
+
+  @Test
+  void a_file_in_srv_is_on_one_host_and_outlasts_its_power_cut() throws IOException {
+    Path file = Hosts.SRV.resolve("rows");
+    Files.writeString(HOSTS.srv(1).resolve("rows"), "mine");
+
+    assertSees(1, file, "mine");
+    assertThat(run(2, "test -e " + file).exitCode()).isEqualTo(1);
+    assertThat(readBind(2, file).errors()).contains("bind source path does not exist");
+    assertThat(file).doesNotExist();
+
+    HOSTS.powerOff(1);
+    HOSTS.powerOn(1);
+    assertSees(1, file, "mine");
+  }
+
+  @Test
+  void other_paths_are_shared(@TempDir Path shared) throws IOException {
+    Path file = Files.writeString(shared.resolve("rows"), "ours");
+
+    assertSees(1, file, "ours");
+    assertSees(2, file, "ours");
+  }
+
+  @Test
+  void a_running_host_sees_its_new_disk_and_has_it_again_after_a_blackout() {
+    Path disk = HOSTS.directory(2).resolve("mounted");
+    Path file = disk.resolve("rows");
+    HOSTS.addDisk(2, disk);
+    run(2, "printf synced >%s && sync -f %s".formatted(file, file)).required();
+    assertThat(file).hasContent("synced");
+    assertSees(2, file, "synced");
+
+    HOSTS.blackout();
+    assertSees(2, file, "synced");
+  }
+
+  /** Both a program on the host and its engine. */
+  private static void assertSees(int host, Path file, String content) {
+    assertThat(run(host, "cat " + file).required()).isEqualTo(content);
+    assertThat(readBind(host, file).required()).isEqualTo(content);
+  }
+
+  private static Command.Answer readBind(int host, Path source) {
+    return run(
+        host,
+        "docker -H unix://%s run --rm --network none --mount type=bind,src=%s,dst=/f busybox cat /f"
+            .formatted(HOSTS.engineSocket(host), source));
+  }
+
+  private static Command.Answer run(int host, String script) {
+    return new Command(HOSTS.on(host, List.of("sh", "-c", script)), HOSTS.environment()).run();
+  }
+}
