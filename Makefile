@@ -7,7 +7,7 @@ FIRST ?=
 JMH ?=
 MODULES_UNDER_TEST = shared-model,manager-war,agent-war,ear/launcher
 # The version that `make upgrade` starts from, by its commit.
-RELEASED ?= 268f6a9
+RELEASED ?= 1ff6247
 RELEASED_DIR = target/released/$(RELEASED)
 ALL_SERVERS = payara,wildfly,liberty
 # Runs the ITs that -Dit.test names, and no other test.
@@ -92,7 +92,7 @@ external-ca: ## move a swarm on three real hosts to cfssl and back, in six minut
 networks: ## test overlay networks on real hosts under load, faults and unusual settings, also without IPv4, in 40 minutes (needs dockerd and root)
 	$(ITS) -Dit.test='Overlay*IT,Ipv6HostsIT' -Dwaggle.test.jvms=1
 
-upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=3bd6566 starts from 0.1, 1c6774b from 0.0 (needs dockerd and root)
+upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=268f6a9 starts from 0.2, 3bd6566 from 0.1, 1c6774b from 0.0 (needs dockerd and root)
 	$(ITS) -Dit.test=RollingUpgradeIT -Dwaggle.released='$(CURDIR)/$(RELEASED_DIR)' \
 	  -Dwaggle.released.commit=$$(git rev-parse '$(RELEASED)^{commit}')
 

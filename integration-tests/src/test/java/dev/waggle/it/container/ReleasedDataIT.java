@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What released versions stored opens whole, by itself: {@code bin/waggle} takes up the directories
@@ -73,7 +74,8 @@ class ReleasedDataIT {
   @CsvSource({
     "1c6774b, 2026-12-20T06:29:00Z, false",
     "3bd6566, 2026-12-26T01:48:30Z, true",
-    "268f6a9, 2026-12-28T06:46:41Z, true"
+    "268f6a9, 2026-12-28T06:46:41Z, true",
+    "1ff6247, 2026-12-31T11:23:27Z, true"
   })
   void what_a_released_version_stored_is_all_there(String version, Instant stored, boolean networks)
       throws Exception {
@@ -97,7 +99,9 @@ class ReleasedDataIT {
     Map<String, Integer> running = new TreeMap<>();
     stored(version, "services").forEach(one -> running.put(one.at("/Spec/Name").asText(), 0));
     running.putAll(Map.of("hello", 10, "web", 4, "all", 2, "ported", networks ? 0 : 1));
+    running.replace("store_api", 2);
     awaitRunning(running);
+    assertStackIsKept(version, dir.resolve("waggle/up/1"));
   }
 
   /**
@@ -117,13 +121,13 @@ class ReleasedDataIT {
     assertThat(data.resolve("history")).isDirectoryNotContaining("glob:**.damaged-*");
   }
 
-  /** The file is that of {@code KeptBackupsTest}. */
-  @Test
-  void the_backup_of_0_2_is_restored_on_a_new_machine() throws Exception {
+  /** The files are those of {@code KeptBackupsTest}. */
+  @ParameterizedTest
+  @ValueSource(strings = {"268f6a9", "1ff6247"})
+  void a_released_backup_is_restored_on_a_new_machine(String version) throws Exception {
     Hosts.assumePossible();
-    String version = "268f6a9";
     Path backup = dir.resolve("swarm.bak");
-    String kept = "/dev/waggle/manager/app/backup/268f6a9.backup";
+    String kept = "/dev/waggle/manager/app/backup/" + version + ".backup";
     try (InputStream in = ReleasedDataIT.class.getResourceAsStream(kept)) {
       Files.copy(Objects.requireNonNull(in, kept), backup);
     }
@@ -150,6 +154,27 @@ class ReleasedDataIT {
     assertThat(specs(answer(api, "/nodes"))).containsAllEntriesOf(specs(stored(version, "nodes")));
     assertThat(api.send("POST", "/configs/create", "{\"Name\":\"new\",\"Data\":\"eA==\"}").status())
         .isEqualTo(201);
+    assertStackIsKept(version, data);
+  }
+
+  /** Settings and stacks came with 0.3. The stack's unchanged file has an empty plan. */
+  private void assertStackIsKept(String version, Path data) throws IOException {
+    if (!stored(version, "services").findValuesAsText("Name").contains("store_api")) {
+      return;
+    }
+    UnixHttp api = new UnixHttp(data.resolve("waggle.sock"));
+    assertThat(answer(api, "/waggle/v1/settings")).isEqualTo(stored(version, "settings"));
+    assertThat(answer(api, "/waggle/v1/stacks/store/revisions"))
+        .isEqualTo(stored(version, "revisions"));
+    Path file = dir.resolve("store.yaml");
+    try (InputStream in = resource(version, "store.yaml")) {
+      Files.copy(in, file);
+    }
+    ProcessBuilder plan =
+        NodeProcess.builder(
+            "stack", "plan", "--exit-code", "--data-dir=" + data, "-c", file.toString(), "store");
+    plan.environment().put("RELEASE", "two");
+    new Command(plan.command(), plan.environment()).run(PATIENCE).required();
   }
 
   private void assertAllThere(UnixHttp api, String version, Instant stored, boolean networks)

@@ -7,6 +7,8 @@ import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.backup.RestoredState;
 import dev.waggle.manager.core.cluster.NewNode;
 import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.stack.Stack;
+import dev.waggle.manager.core.stack.StackReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.net.Lease;
 import dev.waggle.model.object.Config;
@@ -89,6 +91,25 @@ class KeptBackupsTest {
         .containsExactlyInAnyOrder("10.77.0.200", "10.77.0.5", "10.77.0.6");
     assertThat(state.secrets().stream().map(secret -> secret.spec().data().orElseThrow()))
         .containsExactly(Payload.of("geheim\n".getBytes(UTF_8)));
+  }
+
+  /** The swarm of 0.2 after its upgrade, with a stack, policies and an IPv6 overlay. */
+  @Test
+  void the_backup_of_0_3_is_restored() throws IOException {
+    ClusterState state = restored("1ff6247.backup", RELEASED);
+
+    assertThat(state.cluster().orElseThrow().bookkeeping().format()).isEqualTo(5);
+    assertThat(state.services().stream()).hasSize(9);
+    assertThat(StackReport.history(new Stack(state, "store")))
+        .map(row -> row.number() + " " + row.state().apiName())
+        .containsExactly("2 converged", "1 converged");
+    assertThat(state.serviceNamed("store_api").orElseThrow().spec().labelsOrEmpty())
+        .containsEntry("dev.waggle.autoscale", "2-4");
+    assertThat(state.serviceNamed("store_report").orElseThrow().spec().labelsOrEmpty())
+        .containsEntry("dev.waggle.cron", "15 3 29 2 *");
+    assertThat(state.secretNamed("store_key").orElseThrow().spec().data())
+        .contains(Payload.of("two".getBytes(UTF_8)));
+    assertThat(state.networks().stream().map(Network::name)).contains("six");
   }
 
   /** On a new machine. */

@@ -61,7 +61,7 @@ class FeaturesTest {
   /** A released version reports its format, and would be taken to support any row added to it. */
   @Test
   void the_released_formats_keep_their_features() {
-    long newestReleased = 4;
+    long newestReleased = 5;
     assertThat(Stream.of(Feature.values()).filter(one -> one.format() <= newestReleased))
         .extracting(one -> one.format() + " " + one)
         .containsExactly(
@@ -73,7 +73,13 @@ class FeaturesTest {
             "3 REPLACED_SECRETS",
             "3 REPLACED_CONFIGS",
             "4 LEASES",
-            "4 INGRESS_EXTENSIONS");
+            "4 INGRESS_EXTENSIONS",
+            "5 NETWORK_POOLS",
+            "5 SECRET_DRIVERS",
+            "5 CLUSTER_VOLUMES",
+            "5 POLICIES",
+            "5 EXTERNAL_CA",
+            "5 STACK_REVISIONS");
     assertThat(Cluster.FORMAT).isBetween(newestReleased, newestReleased + 1);
   }
 
