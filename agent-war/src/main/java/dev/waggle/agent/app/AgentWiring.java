@@ -6,6 +6,7 @@ import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.docker.DockerEngine;
+import dev.waggle.agent.adapter.engine.process.ProcessDisks;
 import dev.waggle.agent.adapter.engine.process.ProcessEngine;
 import dev.waggle.agent.adapter.gate.GateSocket;
 import dev.waggle.agent.adapter.localnet.LocalPlane;
@@ -29,6 +30,7 @@ import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.lease.Tenants;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.usage.Gauges;
+import dev.waggle.dispatch.data.DataFrame;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogQuestion;
 import dev.waggle.dispatch.network.NetworkForm;
@@ -144,7 +146,13 @@ public class AgentWiring {
     ContainerCalls containers =
         new ContainerCalls(
             chosen instanceof TaskContainers own ? Optional.of(own) : Optional.empty());
-    Standby standby = new Standby(Map.of(LogQuestion.PURPOSE, logs, ExecFrame.PURPOSE, containers));
+    DataCalls data =
+        new DataCalls(
+            chosen instanceof DockerEngine docker ? docker::report : new ProcessDisks()::report);
+    Standby standby =
+        new Standby(
+            Map.of(
+                LogQuestion.PURPOSE, logs, ExecFrame.PURPOSE, containers, DataFrame.PURPOSE, data));
     managers.takeCalls(standby);
     ManagerClient reached = guarded(ManagerClient.class, managers);
     UsageMeter meter = new UsageMeter(gaugesOf(chosen), UsageReport.PERIOD);

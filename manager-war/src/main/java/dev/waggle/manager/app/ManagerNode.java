@@ -30,6 +30,7 @@ import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.cluster.Admission;
 import dev.waggle.manager.core.cluster.ClientIssuer;
 import dev.waggle.manager.core.cluster.SwarmMembership;
+import dev.waggle.manager.core.data.NodeDisks;
 import dev.waggle.manager.core.monitor.ManagerCondition;
 import dev.waggle.manager.core.monitor.Metric;
 import dev.waggle.manager.core.session.Asker;
@@ -222,6 +223,10 @@ final class ManagerNode implements AutoCloseable {
 
   List<Metric> requests() {
     return gate.requests();
+  }
+
+  NodeDisks disks() {
+    return gate.disks();
   }
 
   Path dataDir() {

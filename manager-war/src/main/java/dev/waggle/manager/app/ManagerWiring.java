@@ -17,6 +17,7 @@ import dev.waggle.manager.core.cluster.MachineProbe;
 import dev.waggle.manager.core.cluster.ManagerView;
 import dev.waggle.manager.core.cluster.RootMaker;
 import dev.waggle.manager.core.cluster.SwarmMembership;
+import dev.waggle.manager.core.data.NodeDisks;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.dispatch.AgentDispatch;
 import dev.waggle.manager.core.forecast.Forecaster;
@@ -130,6 +131,12 @@ public class ManagerWiring {
   @Singleton
   ViewSource views() {
     return node().views();
+  }
+
+  @Produces
+  @Singleton
+  NodeDisks nodeDisks() {
+    return node().disks();
   }
 
   @Produces

@@ -11,6 +11,9 @@ import java.util.List;
  *     {@code AnonymousVolumes}
  */
 public record DataGuard(List<String> pinned, List<String> expected, boolean keepsAnonymous) {
+  /** In the error of a task that waits for expected data. */
+  public static final String GONE = " is gone from this node";
+
   public DataGuard {
     pinned = List.copyOf(pinned);
     expected = List.copyOf(expected);

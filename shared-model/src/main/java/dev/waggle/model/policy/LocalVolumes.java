@@ -26,7 +26,12 @@ public final class LocalVolumes {
   /** Also an anonymous one, and one whose options name a directory or a disk of the node. */
   public static boolean isLocal(Mount mount) {
     String type = driver(mount).flatMap(Driver::options).orElse(Map.of()).getOrDefault("type", "");
-    return isVolume(mount) && !isOfPlugin(mount) && !ELSEWHERE.matcher(type).matches();
+    return isVolume(mount) && !isOfPlugin(mount) && isLocalType(type);
+  }
+
+  /** Of the option {@code type} of the driver {@code local}. */
+  public static boolean isLocalType(String type) {
+    return !ELSEWHERE.matcher(type).matches();
   }
 
   /** Only the plugin knows where the data lies, and whether two nodes may mount it. */

@@ -18,6 +18,7 @@ import dev.waggle.manager.adapter.gate.upstream.ConnectionPool;
 import dev.waggle.manager.adapter.gate.upstream.Dialer;
 import dev.waggle.manager.adapter.gate.upstream.EnginePing;
 import dev.waggle.manager.adapter.gate.upstream.LeaderChanges;
+import dev.waggle.manager.core.data.NodeDisks;
 import dev.waggle.manager.core.monitor.Metric;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.view.ViewSource;
@@ -201,6 +202,11 @@ public final class Gate implements AutoCloseable {
   public void callNodesOf(Supplier<Optional<ClusterState>> state) {
     calls.follow(state);
     networks.follow(state);
+  }
+
+  /** Asks nodes for their data, through the calls that they offer. */
+  public NodeDisks disks() {
+    return calls.disks();
   }
 
   /** Lets clients follow these views, which are computed once in each period. */

@@ -29,6 +29,8 @@ import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.agent.core.usage.Gauges;
 import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.dispatch.network.NetworkForm;
@@ -76,6 +78,7 @@ public final class DockerEngine
   private final ContainerOwners owners;
   private final ContainerOutputs outputs;
   private final EngineShutdown shutdown;
+  private final EngineDisks disks;
   private volatile Optional<JsonNode> described = Optional.empty();
   private volatile Optional<SocketMounts> sockets = Optional.empty();
   private volatile Optional<TaskNetworks> networks = Optional.empty();
@@ -113,6 +116,8 @@ public final class DockerEngine
     this.quick = clients.connection(Optional.of(QUICK));
     this.questions = new EngineQuestions(quick);
     this.measuring = clients.connection(Optional.of(QUICK));
+    this.disks =
+        new EngineDisks(questions, new NetworkRequests(quick, clients.mapper()), () -> described);
     this.owners = new ContainerOwners(questions);
     this.shutdown = new EngineShutdown(clients, QUICK);
     this.outputs = new ContainerOutputs(questions, clients.address());
@@ -173,6 +178,11 @@ public final class DockerEngine
         () -> described,
         clients.address(),
         new HostGauges(Path.of("/")));
+  }
+
+  /** What data it has. Throws an {@link EngineFailure} rather than leave something out. */
+  public DataReport report(DataQuery query) {
+    return disks.report(query);
   }
 
   /** Its standalone containers on the swarm's networks. */

@@ -174,6 +174,16 @@ final class EngineQuestions {
     return ask("/volumes/" + name, "");
   }
 
+  /** All of the driver {@code local}. An engine only warns if its list is incomplete. */
+  List<JsonNode> localVolumes() {
+    return ask("/volumes", "filters={\"driver\":[\"local\"]}")
+        .filter(answer -> answer.has("Volumes") && answer.path("Warnings").isEmpty())
+        .orElseThrow(() -> EngineFailure.unclear("the engine returned no complete list of volumes"))
+        .path("Volumes")
+        .valueStream()
+        .toList();
+  }
+
   Set<String> imageIds() {
     return list("images", "/images/json", "all=true").stream()
         .map(EngineAnswers::id)

@@ -85,6 +85,11 @@ final class NetworkRequests {
     return EngineAnswers.id(send(post("/containers/create?name=" + name, body)));
   }
 
+  /** Any other request. Throws what docker-java would. */
+  void submit(String path, Object body) {
+    send(post(path, body));
+  }
+
   private Request post(String path, Object body) {
     return Request.builder()
         .method(Request.Method.POST)

@@ -38,7 +38,7 @@ public record ContainerMounts(long pid, List<Mounted> mounts) {
     return new ContainerMounts(pid, itsOwn ? mounts : List.of());
   }
 
-  private static String unescaped(String field) {
+  static String unescaped(String field) {
     String bytes =
         ESCAPE
             .matcher(field)

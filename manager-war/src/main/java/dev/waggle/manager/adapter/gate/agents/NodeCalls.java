@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.gate.agents;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
+import dev.waggle.manager.core.data.NodeDisks;
 import dev.waggle.manager.core.logs.Calls;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.Ids;
@@ -22,6 +23,8 @@ import java.util.function.Supplier;
 public final class NodeCalls {
   static final int MOST_PER_NODE = 128;
   private static final Duration REDIAL = Duration.ofSeconds(4);
+  private static final Duration DATA_TIMEOUT = Duration.ofSeconds(5);
+  private static final Caller THIS_MANAGER = new Caller.Local(0, 0);
 
   private final Map<NodeId, NodeCall> waiting = new HashMap<>();
   private final Map<NodeId, SharedPool> inUse = new HashMap<>();
@@ -41,6 +44,11 @@ public final class NodeCalls {
 
   public void follow(Supplier<Optional<ClusterState>> known) {
     state = known;
+  }
+
+  public NodeDisks disks() {
+    return (nodes, query) ->
+        new DataRound(loop -> from(loop, THIS_MANAGER), query).ask(nodes, DATA_TIMEOUT);
   }
 
   /** Empty while this node is no manager. */

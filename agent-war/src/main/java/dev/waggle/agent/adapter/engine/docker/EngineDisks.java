@@ -1,0 +1,178 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.api.exception.DockerException;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
+import dev.waggle.agent.adapter.engine.host.DiskReads;
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.dispatch.data.DataReport.DataUser;
+import dev.waggle.dispatch.data.DataReport.UsedMount;
+import dev.waggle.dispatch.data.DataReport.VolumeCopy;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.LocalVolumes;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/** The volumes and paths of an engine, and the containers that use them. Thread-safe. */
+final class EngineDisks {
+  private static final Predicate<String> ENGINE_NAMED =
+      Pattern.compile("[0-9a-f]{64}").asMatchPredicate();
+  private static final Pattern IMAGE = Pattern.compile("(?!.*(/\\.|//))[\\w\\[][\\w.:/@\\[\\]-]*");
+  private static final String SERVICE = "com.docker.swarm.service.name";
+  private static final int BAD_REQUEST = 400;
+
+  private final EngineQuestions questions;
+  private final NetworkRequests requests;
+  private final Supplier<Optional<JsonNode>> described;
+  private final DiskReads reads = new DiskReads();
+
+  /**
+   * @param described the last answer to {@code /info}, for which an engine starts programs
+   */
+  EngineDisks(
+      EngineQuestions questions, NetworkRequests requests, Supplier<Optional<JsonNode>> described) {
+    this.questions = questions;
+    this.requests = requests;
+    this.described = described;
+  }
+
+  EnginePaths paths() {
+    return new EnginePaths(requests, reads, described.get().orElseGet(questions::info));
+  }
+
+  DataReport report(DataQuery query) {
+    EnginePaths paths = paths();
+    List<VolumeCopy> volumes = new ArrayList<>();
+    Set<String> wanted = new HashSet<>();
+    Predicate<String> overlaps =
+        source ->
+            source.startsWith("/")
+                && query.paths().stream().anyMatch(path -> LocalData.overlap(path, source));
+    for (JsonNode volume : questions.localVolumes()) {
+      String name = volume.path("Name").asText("");
+      Optional<String> directory = directoryOf(volume);
+      boolean named = query.volumes().stream().anyMatch(name::startsWith);
+      if (named || directory.filter(overlaps).isPresent()) {
+        wanted.add(name);
+      }
+      if (named && isOnOwnDisk(volume)) {
+        volumes.add(
+            new VolumeCopy(
+                name, directory.filter(paths::isEmpty).isPresent(), ENGINE_NAMED.test(name)));
+      }
+    }
+    volumes.sort(Comparator.comparing(VolumeCopy::name));
+    List<DataUser> users =
+        questions.allContainers().stream()
+            .map(EngineDisks::user)
+            .filter(
+                user ->
+                    query.projects().contains(user.project())
+                        || user.mounts().stream()
+                            .map(UsedMount::source)
+                            .anyMatch(overlaps.or(wanted::contains)))
+            .toList();
+    Map<String, List<String>> images = new TreeMap<>();
+    Set.copyOf(query.images())
+        .forEach(image -> volumesOf(image).ifPresent(all -> images.put(image, all)));
+    return new DataReport(
+        paths.storage(), volumes, query.paths().stream().map(paths::look).toList(), users, images);
+  }
+
+  private static boolean isOnOwnDisk(JsonNode volume) {
+    return LocalVolumes.isLocalType(volume.at("/Options/type").asText(""));
+  }
+
+  /** Where its files are. A device is mounted only while a container runs. */
+  static Optional<String> directoryOf(JsonNode volume) {
+    JsonNode device = volume.at("/Options/device");
+    boolean bound = volume.at("/Options/o").asText("").contains("bind");
+    return Optional.of((bound ? device : volume.path("Mountpoint")).asText(""))
+        .filter(path -> path.startsWith("/") && (bound || device.isMissingNode()))
+        .map(LocalData::normalized);
+  }
+
+  /** The image's {@code VOLUME}s that a mount can cover; empty if the engine lacks the image. */
+  Optional<List<String>> volumesOf(String image) {
+    try {
+      return Optional.of(image)
+          .filter(IMAGE.asMatchPredicate())
+          .flatMap(questions::image)
+          .map(
+              shown ->
+                  shown.at("/Config/Volumes").properties().stream()
+                      .map(entry -> LocalData.normalized(entry.getKey()))
+                      .filter(target -> target.startsWith("/"))
+                      .distinct()
+                      .sorted()
+                      .toList());
+    } catch (EngineFailure.Unclear e) {
+      if (e.getCause() instanceof DockerException refused
+          && refused.getHttpStatus() == BAD_REQUEST) {
+        return Optional.empty(); // no image can have that name
+      }
+      throw e;
+    }
+  }
+
+  /** Of a container as the engine lists it. */
+  static DataUser user(JsonNode listed) {
+    JsonNode labels = listed.path("Labels");
+    boolean task = ContainerName.isTasks(listed);
+    String project = labels.path(task ? Labels.STACK : "com.docker.compose.project").asText("");
+    // A link adds a name of the form /other/alias.
+    String name =
+        listed
+            .path("Names")
+            .valueStream()
+            .map(JsonNode::asText)
+            .filter(one -> one.lastIndexOf('/') == 0)
+            .map(one -> one.substring(1))
+            .findFirst()
+            .orElse(EngineAnswers.id(listed));
+    return new DataUser(
+        name,
+        EngineAnswers.runs(listed),
+        task ? labels.path(ContainerName.TASK_LABEL).asText("") : "",
+        project,
+        task
+            ? shortName(project, labels.path(SERVICE).asText(""))
+            : labels.path("com.docker.compose.service").asText(""),
+        mounts(listed));
+  }
+
+  static String shortName(String stack, String service) {
+    return service.startsWith(stack + "_") ? service.substring(stack.length() + 1) : service;
+  }
+
+  private static List<UsedMount> mounts(JsonNode container) {
+    List<UsedMount> mounts = new ArrayList<>();
+    for (JsonNode mount : container.path("Mounts")) {
+      String type = mount.path("Type").asText("");
+      if (type.equals("volume") || type.equals("bind")) {
+        String source =
+            LocalData.normalized(mount.path(type.equals("bind") ? "Source" : "Name").asText(""));
+        mounts.add(
+            new UsedMount(
+                source,
+                mount.path("Destination").asText(""),
+                mount.path("RW").asBoolean(true),
+                ENGINE_NAMED.test(source)));
+      }
+    }
+    mounts.sort(Comparator.comparing(UsedMount::target));
+    return mounts;
+  }
+}

@@ -1,0 +1,112 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.github.dockerjava.api.exception.NotFoundException;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.host.DiskReads;
+import dev.waggle.agent.adapter.engine.host.HostPaths;
+import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.model.policy.LocalData;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Paths as the engine would bind them, for one query. The node may lack root, or run in a sandbox,
+ * so the engine is asked about each path that the node does not find.
+ */
+final class EnginePaths {
+  private static final String NO_IMAGE = "sha256:" + "0".repeat(64);
+
+  private final NetworkRequests engine;
+  private final DiskReads reads;
+  private final String storage;
+  private final Optional<HostPaths> files;
+  private final Map<String, Content> probed = new ConcurrentHashMap<>();
+
+  EnginePaths(NetworkRequests engine, DiskReads reads, JsonNode info) {
+    this.engine = engine;
+    this.reads = reads;
+    // Before 23 all engines of a machine have one id.
+    this.storage =
+        HostPaths.storage(info.path("ID").asText("") + info.path("DockerRootDir").asText(""));
+    // Another kernel is that of a virtual machine, as with Docker Desktop.
+    this.files =
+        EngineAnswers.dataRoot(info)
+            .filter(
+                any ->
+                    info.path("KernelVersion").asText("").equals(System.getProperty("os.version")))
+            .flatMap(HostPaths::around);
+  }
+
+  String storage() {
+    return storage;
+  }
+
+  HostPath look(String path) {
+    return reads.read(path, this::find);
+  }
+
+  /** Whether the node sees that it is empty. The engine cannot tell. */
+  boolean isEmpty(String directory) {
+    try {
+      // With the dot it never shares a read with a look, which needs the engine's word.
+      return files
+          .filter(own -> reads.read(directory + "/.", own::look).content() == Content.EMPTY)
+          .isPresent();
+    } catch (EngineFailure.Unclear hung) {
+      return false;
+    }
+  }
+
+  private HostPath find(String path) {
+    HostPath seen =
+        files
+            .map(own -> own.look(path))
+            .orElseGet(() -> new HostPath(path, Content.UNKNOWN, "/", storage, false));
+    if (seen.content() != Content.MISSING && seen.content() != Content.UNKNOWN) {
+      return seen;
+    }
+    // From the top, so that one probe settles all paths of a project that is not here.
+    String whole = LocalData.normalized(path);
+    String anchor = seen.anchor();
+    Content content = Content.FILLED;
+    while (content == Content.FILLED && anchor.length() < whole.length()) {
+      int slash = whole.indexOf('/', anchor.length() + 1);
+      String next = slash < 0 ? whole : whole.substring(0, slash);
+      content = probed.computeIfAbsent(next, this::probe);
+      anchor = content == Content.FILLED ? next : anchor;
+    }
+    return new HostPath(
+        path,
+        content,
+        anchor,
+        anchor.equals(seen.anchor()) ? seen.identity() : storage + anchor,
+        seen.network());
+  }
+
+  /** An engine checks a bind's source before it looks for the image, so nothing is created. */
+  private Content probe(String path) {
+    Map<String, String> bind = Map.of("Type", "bind", "Source", path, "Target", "/probe");
+    try {
+      engine.submit(
+          "/containers/create",
+          Map.of("Image", NO_IMAGE, "HostConfig", Map.of("Mounts", List.of(bind))));
+      return Content.UNKNOWN;
+    } catch (RuntimeException e) {
+      EngineFailure refusal = EngineAnswers.failure("", e);
+      if (refusal.isTemporary()) {
+        throw refusal;
+      }
+      String words = refusal.text();
+      if (words.contains("bind source path does not exist") || words.endsWith("not a directory")) {
+        return Content.MISSING;
+      }
+      return e instanceof NotFoundException && words.contains(NO_IMAGE)
+          ? Content.FILLED
+          : Content.UNKNOWN;
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.agent.adapter.engine.host;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.node.Threads;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+/**
+ * Reads paths with a timeout. Nothing interrupts a stat on a lost NFS server, so a path that hangs
+ * keeps one thread, and later reads of it fail at once. Thread-safe.
+ */
+public final class DiskReads {
+  static final int MAX_THREADS = 64;
+
+  private record Read(Future<HostPath> result, long endNanos) {}
+
+  private final Map<String, Read> underWay = new ConcurrentHashMap<>();
+  private final ExecutorService threads =
+      new ThreadPoolExecutor(
+          0,
+          MAX_THREADS,
+          200,
+          TimeUnit.MILLISECONDS,
+          new SynchronousQueue<>(),
+          work -> Threads.daemon("waggle-agent-disk", work));
+  private final Duration timeout;
+
+  public DiskReads() {
+    this(Duration.ofSeconds(3));
+  }
+
+  DiskReads(Duration timeout) {
+    this.timeout = timeout;
+  }
+
+  /** Whether a read has failed by its timeout. */
+  public static boolean isHung(EngineFailure failure) {
+    return failure.getCause() instanceof TimeoutException
+        || failure.getCause() instanceof RejectedExecutionException;
+  }
+
+  /** Throws an {@link EngineFailure} that is not fatal. */
+  public HostPath read(String path, Function<String, HostPath> reader) {
+    Callable<HostPath> work =
+        () -> {
+          try {
+            return reader.apply(path);
+          } finally {
+            underWay.remove(path);
+          }
+        };
+    try {
+      Read read =
+          underWay.computeIfAbsent(
+              path, none -> new Read(threads.submit(work), System.nanoTime() + timeout.toNanos()));
+      return read.result().get(read.endNanos() - System.nanoTime(), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException | RejectedExecutionException e) {
+      throw EngineFailure.unclear("the file system of " + path + " does not answer", e);
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof EngineFailure failure
+          ? failure
+          : EngineFailure.unclear("cannot read " + path + ": " + e.getCause(), e);
+    } catch (InterruptedException e) {
+      throw EngineFailure.interrupted(e);
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package dev.waggle.agent.adapter.engine.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.node.BootId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The files that one process of this machine sees. Reads may hang: see {@link DiskReads}. */
+public final class HostPaths {
+  private static final int MAX_LINKS = 40;
+  private static final Path TOP = Path.of("/");
+  private static final Pattern MOUNT = Pattern.compile("(?m)^(?:\\S+ ){4}(\\S+) .*? - (\\S+) ");
+
+  /** Not each FUSE: mergerfs and the like are local. */
+  private static final Pattern NETWORK =
+      Pattern.compile(
+          "nfs4?|cifs|smb3|ceph|lustre|gfs2|ocfs2|gpfs|beegfs|afs"
+              + "|fuse\\.(glusterfs|ceph(-fuse)?|sshfs|juicefs|seaweedfs|mfs|s3fs|gcsfuse|rclone)");
+
+  private final Path root;
+  private final Supplier<String> mountinfo;
+  private final String kernel = BootId.read().orElseGet(HostFacts::hostname);
+
+  /** The type of each mount point. */
+  private final Map<String, String> mounts = new HashMap<>();
+
+  HostPaths(Path root, Supplier<String> mountinfo) {
+    this.root = root;
+    this.mountinfo = mountinfo;
+  }
+
+  /** This process's. An instance serves one query, because it keeps the table of mounts. */
+  public static HostPaths own() {
+    return of(TOP, ProcessHandle.current().pid());
+  }
+
+  private static HostPaths of(Path root, long pid) {
+    return new HostPaths(root, () -> Proc.HOST.read(pid, "mountinfo").orElse(""));
+  }
+
+  /**
+   * Those among which the engine keeps its data; empty if this node cannot see them. A node in a
+   * container finds them through the host's first process.
+   */
+  public static Optional<HostPaths> around(Path dataRoot) {
+    HostPaths first = of(Proc.ROOT.resolve("1/root"), 1);
+    HostPaths own = own();
+    return (first.isSameRoot(own) ? Stream.of(own) : Stream.of(first, own))
+        .filter(files -> Files.exists(files.seen(dataRoot), LinkOption.NOFOLLOW_LINKS))
+        .findFirst();
+  }
+
+  private boolean isSameRoot(HostPaths other) {
+    try {
+      return Files.isSameFile(root, other.root);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Names a place of this machine. The boot id tells cloned machines apart. */
+  public static String storage(String place) {
+    return UUID.nameUUIDFromBytes((BootId.read().orElse("") + " " + place).getBytes(UTF_8))
+        .toString();
+  }
+
+  /** If the content is unknown, the anchor is the nearest ancestor that can be seen. */
+  public HostPath look(String path) {
+    Path anchor = TOP;
+    Path real = TOP;
+    Content content;
+    try {
+      for (Path name : Path.of(path)) {
+        real = follow(real, name, new AtomicInteger());
+        anchor = anchor.resolve(name);
+      }
+      content = content(real);
+    } catch (NoSuchFileException e) {
+      content = Content.MISSING;
+    } catch (IOException | InvalidPathException e) {
+      content = Content.UNKNOWN;
+    }
+    try {
+      return new HostPath(
+          path, content, anchor.toString(), kernel + stat(real).fileKey(), isNetwork(real));
+    } catch (IOException e) {
+      return new HostPath(path, Content.UNKNOWN, "/", UUID.randomUUID().toString(), false);
+    }
+  }
+
+  /** The kernel would resolve an absolute link from this process's root, not from the host's. */
+  private Path follow(Path directory, Path name, AtomicInteger links) throws IOException {
+    Path next = directory.resolve(name).normalize();
+    if (!stat(next).isSymbolicLink()) {
+      return next;
+    }
+    if (links.incrementAndGet() > MAX_LINKS) {
+      throw new FileSystemLoopException(next.toString());
+    }
+    Path target = Files.readSymbolicLink(seen(next));
+    Path real = target.isAbsolute() ? TOP : directory;
+    for (Path part : Path.of(target.toString())) {
+      real = follow(real, part, links);
+    }
+    return real;
+  }
+
+  private Content content(Path real) throws IOException {
+    BasicFileAttributes file = stat(real);
+    if (file.isOther()) {
+      return Content.SPECIAL;
+    }
+    if (file.isRegularFile()) {
+      return file.size() == 0 ? Content.EMPTY : Content.FILLED;
+    }
+    try (Stream<Path> entries = Files.list(seen(real))) {
+      return entries.allMatch(entry -> entry.endsWith("lost+found"))
+          ? Content.EMPTY
+          : Content.FILLED;
+    } catch (IOException | UncheckedIOException unreadable) {
+      return Content.FILLED;
+    }
+  }
+
+  private synchronized boolean isNetwork(Path real) {
+    for (Path point = real; point != null; point = point.getParent()) {
+      // A look at an automount has just mounted it.
+      if (mounts.isEmpty() || "autofs".equals(mounts.get(point.toString()))) {
+        MOUNT
+            .matcher(mountinfo.get())
+            .results()
+            .forEach(line -> mounts.put(ContainerMounts.unescaped(line.group(1)), line.group(2)));
+      }
+      String type = mounts.get(point.toString());
+      if (type != null) {
+        return NETWORK.matcher(type).matches();
+      }
+    }
+    return false;
+  }
+
+  private BasicFileAttributes stat(Path real) throws IOException {
+    return Files.readAttributes(seen(real), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  private Path seen(Path real) {
+    return root.resolve("." + real);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.waggle.agent.adapter.engine.process;
+
+import dev.waggle.agent.adapter.engine.host.DiskReads;
+import dev.waggle.agent.adapter.engine.host.HostFacts;
+import dev.waggle.agent.adapter.engine.host.HostPaths;
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
+import java.util.List;
+import java.util.Map;
+
+/** The data of a node without an engine: only paths. */
+public final class ProcessDisks {
+  private final DiskReads reads = new DiskReads();
+
+  public DataReport report(DataQuery query) {
+    HostPaths files = HostPaths.own();
+    return new DataReport(
+        HostPaths.storage(HostFacts.hostname()),
+        List.of(),
+        query.paths().stream().map(path -> reads.read(path, files::look)).toList(),
+        List.of(),
+        Map.of());
+  }
+}
