@@ -132,7 +132,8 @@ public final class TaskFixture implements Clusters.Part {
             trial,
             Optional.empty(),
             Optional.empty(),
-            OptionalLong.empty());
+            OptionalLong.empty(),
+            Optional.empty());
     return new Task(
         Clusters.taskId(name),
         Version.NONE,

@@ -8,11 +8,13 @@ import dev.waggle.model.object.node.ManagerStatus;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.object.node.NodeStatus;
+import dev.waggle.model.object.node.PinNote;
 import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -86,6 +88,7 @@ public record Node(
    * @param demotedEpoch the epoch in which it was last demoted; older versions drop it, and then an
    *     old manager keeps its log until it leaves
    * @param removedImages empty until its clean-up has removed one
+   * @param pins by the end of their labels
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -105,7 +108,8 @@ public record Node(
       OptionalLong certifiedEpoch,
       Optional<Impairment> impairment,
       OptionalLong demotedEpoch,
-      Optional<RemovedImages> removedImages)
+      Optional<RemovedImages> removedImages,
+      Optional<Map<String, PinNote>> pins)
       implements NodeBookkeepingBuilder.With {
     public static final String PENDING = "pending";
     public static final String ACCEPTED = "accepted";
@@ -129,6 +133,7 @@ public record Node(
             OptionalLong.empty(),
             Optional.empty(),
             OptionalLong.empty(),
+            Optional.empty(),
             Optional.empty());
 
     public Bookkeeping withCertificatePem(String pem) {

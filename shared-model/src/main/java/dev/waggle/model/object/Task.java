@@ -6,6 +6,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.service.DataHint;
 import dev.waggle.model.object.service.JobIteration;
 import dev.waggle.model.object.service.TaskMove;
 import dev.waggle.model.object.service.Trial;
@@ -73,6 +74,15 @@ public record Task(
         .orElse(List.of());
   }
 
+  public DataHint dataHint() {
+    return bookkeeping.data().orElse(DataHint.NONE);
+  }
+
+  public Task withDataHint(DataHint hint) {
+    return withBookkeeping(
+        bookkeeping.withData(Optional.of(hint).filter(any -> !hint.equals(DataHint.NONE))));
+  }
+
   public Optional<TaskMove> openMove() {
     return bookkeeping.move().filter(TaskMove::open);
   }
@@ -115,7 +125,8 @@ public record Task(
       Optional<Trial> trial,
       Optional<TaskMove> move,
       Optional<Failures> failures,
-      OptionalLong startedAtMillis)
+      OptionalLong startedAtMillis,
+      Optional<DataHint> data)
       implements TaskBookkeepingBuilder.With {
     /** Of a task that was made now and waits for nothing. */
     public static Bookkeeping of(long specVersion, long nowMillis) {
@@ -130,7 +141,8 @@ public record Task(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          OptionalLong.empty());
+          OptionalLong.empty(),
+          Optional.empty());
     }
 
     /** When it began to run. If it never did, the time of its status: it has run for 0 ms. */

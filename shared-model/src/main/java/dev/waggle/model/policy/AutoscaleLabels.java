@@ -54,7 +54,7 @@ record AutoscaleLabels(ServiceSpec spec, LabelReader reader) {
     BadValue.unless(min >= 1 && max <= MOST_REPLICAS, "the replicas must be from 1 to 1,000");
     BadValue.unless(min <= max, "write the smaller number first");
     BadValue.unless(
-        !reader.has(Label.VOLUMES),
+        !reader.has(Label.VOLUMES) || Label.VOLUMES.is(spec.labelsOrEmpty(), VolumeRules.PER_NODE),
         "a service with pinned volumes cannot autoscale: it would leave data behind");
     BadValue.unless(
         reader.has(Label.AUTOSCALE_CPU) || reader.has(Label.AUTOSCALE_MEMORY),

@@ -18,6 +18,8 @@ public enum Label {
   CRON_OVERLAP("cron.overlap", Owner.SERVICE, "skip"),
   CRON_LATE("cron.late", Owner.SERVICE, "3h"),
   VOLUMES("volumes", Owner.SERVICE, "pinned"),
+  VOLUMES_BINDS("volumes.binds", Owner.SERVICE, "/data"),
+  VOLUMES_ANONYMOUS("volumes.anonymous", Owner.SERVICE, "keep"),
   CLIENT_ADDRESS("client-address", Owner.SERVICE, "node"),
   AUTOSCALE("autoscale", Owner.SERVICE, "2-10"),
   AUTOSCALE_CPU("autoscale.cpu", Owner.SERVICE, "70%"),

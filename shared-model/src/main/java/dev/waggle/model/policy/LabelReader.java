@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /** Reads the labels of one object, and collects their faults. A faulty label counts as absent. */
 final class LabelReader {
-  private static final int LONGEST_VALUE = 1_000;
+  static final int LONGEST_VALUE = 1_000;
 
   private final Map<String, String> labels;
   private final List<LabelFault> faults = new ArrayList<>();

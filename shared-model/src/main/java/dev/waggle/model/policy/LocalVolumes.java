@@ -48,11 +48,6 @@ public final class LocalVolumes {
     return mount.volumeOptions().flatMap(VolumeOptions::driverConfig);
   }
 
-  /** The names of those that a task in this slot mounts, and that can be pinned. */
-  public static List<String> of(String service, TaskSpec task, long slot) {
-    return names(service, task, slot).filter(Labels::isVolumeName).distinct().toList();
-  }
-
   private static Stream<String> names(String service, TaskSpec task, long slot) {
     return task.containerOrEmpty().mountsOrEmpty().stream()
         .filter(LocalVolumes::isLocal)
@@ -83,10 +78,12 @@ public final class LocalVolumes {
   }
 
   /** Refuses a service of which no volume, or not each, can be pinned. */
-  static void check(ServiceSpec spec) {
+  static void check(ServiceSpec spec, boolean hasOtherData) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     List<String> names = names("service", task, 1).toList();
-    BadValue.unless(!names.isEmpty(), "the service mounts no named volume on its node's own disk");
+    BadValue.unless(
+        hasOtherData || !names.isEmpty(),
+        "the service mounts no named volume on its node's own disk, and no writable bind");
     for (String name : names) {
       BadValue.unless(
           Labels.isVolumeName(name),

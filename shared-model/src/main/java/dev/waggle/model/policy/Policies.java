@@ -19,14 +19,25 @@ public record Policies(
     Optional<Schedule> cron,
     boolean pinned,
     Optional<RunOptions> run,
-    Optional<Autoscale> autoscale)
+    Optional<Autoscale> autoscale,
+    Optional<VolumeRules> volumes)
     implements PoliciesBuilder.With {
   public static final Policies NONE =
       new Policies(
-          Optional.empty(), List.of(), Optional.empty(), false, Optional.empty(), Optional.empty());
+          Optional.empty(),
+          List.of(),
+          Optional.empty(),
+          false,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
 
   public Policies {
     dependsOn = Copies.of(dependsOn);
+  }
+
+  public VolumeRules volumeRules() {
+    return volumes.orElse(VolumeRules.NONE);
   }
 
   public boolean isEmpty() {

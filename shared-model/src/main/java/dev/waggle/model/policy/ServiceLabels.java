@@ -29,17 +29,19 @@ final class ServiceLabels {
   }
 
   Policies read() {
+    VolumeLabels volumes = new VolumeLabels(spec, reader);
     return new Policies(
         reader.read(Label.REBALANCE, this::rebalance),
         reader.read(Label.DEPENDS_ON, this::dependencies).orElse(List.of()),
         cron(),
-        reader.read(Label.VOLUMES, this::pinned).isPresent(),
+        volumes.pinned(),
         reader
             .read(
                 Label.RUN,
                 value -> RunParser.parse(value, spec.taskTemplateOrEmpty().reservations()))
             .flatMap(options -> options),
-        new AutoscaleLabels(spec, reader).read());
+        new AutoscaleLabels(spec, reader).read(),
+        volumes.rules());
   }
 
   List<LabelFault> faults() {
@@ -144,14 +146,5 @@ final class ServiceLabels {
     return GoDuration.parse(value)
         .filter(late -> late.compareTo(LEAST_LATE) >= 0 && late.compareTo(MOST_LATE) <= 0)
         .orElseThrow(() -> new BadValue("it must be a duration from 1m to 168h"));
-  }
-
-  private String pinned(String value) {
-    String word = LabelReader.oneOf(value, "pinned");
-    BadValue.unless(
-        spec.isReplicated() || spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob,
-        needsMode(spec, "replicated or replicated-job"));
-    LocalVolumes.check(spec);
-    return word;
   }
 }

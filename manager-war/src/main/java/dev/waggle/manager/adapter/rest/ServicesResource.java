@@ -124,7 +124,7 @@ public class ServicesResource {
         .flatMap(
             service ->
                 Stream.concat(
-                    ServiceWarnings.ofStored(service, write.sent()).stream(),
+                    ServiceWarnings.ofStored(state, service, write.sent()).stream(),
                     Drift.warning(state, service).stream()))
         .toList();
   }

@@ -91,6 +91,7 @@ final class NewObjects {
             OptionalLong.of(epoch),
             Optional.empty(),
             OptionalLong.empty(),
+            Optional.empty(),
             Optional.empty()));
   }
 }

@@ -6,7 +6,9 @@ import dev.waggle.dispatch.AssignmentSet;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.manager.core.policy.RegistrySecrets;
+import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
@@ -119,7 +121,8 @@ public final class AssignmentPlanner {
             .filter(
                 task ->
                     isNewsToAgent(Optional.ofNullable(known.get(task.id())), task)
-                        || !login(before, task).equals(login(after, task)))
+                        || !login(before, task).equals(login(after, task))
+                        || !guard(before, task).equals(guard(after, task)))
             .map(task -> assigned(after, task))
             .toList();
     after.tasksOn(node).forEach(task -> known.remove(task.id()));
@@ -171,7 +174,14 @@ public final class AssignmentPlanner {
             .map(data -> RegistryAccount.of(data).authFor(image))
             .or(spec::registryAuth),
         spec.policiesOrNone().run(),
-        Optional.empty());
+        guard(state, task));
+  }
+
+  /** Only a task that may still start needs it. */
+  private static Optional<DataGuard> guard(ClusterState state, Task task) {
+    return task.state().isBefore(TaskState.RUNNING)
+        ? new TaskData(state, task).guard()
+        : Optional.empty();
   }
 
   /** The content of the task's registry secret. A task that runs or is to stop pulls no more. */

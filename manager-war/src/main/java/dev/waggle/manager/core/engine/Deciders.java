@@ -5,6 +5,7 @@ import dev.waggle.manager.core.backup.RestoreHold;
 import dev.waggle.manager.core.cluster.Promotion;
 import dev.waggle.manager.core.cluster.RootRotator;
 import dev.waggle.manager.core.csi.VolumeKeeper;
+import dev.waggle.manager.core.data.DataHints;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.dispatch.Dispatcher;
 import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
@@ -83,6 +84,7 @@ public final class Deciders {
         new Rebalancer(takesTasks),
         allocator,
         new StartGate(takesTasks),
+        new DataHints(),
         new Scheduler(takesTasks, isSettled),
         new VolumeKeeper(takesTasks),
         new TaskReaper());

@@ -2,6 +2,7 @@ package dev.waggle.manager.core.engine;
 
 import dev.waggle.manager.core.allocate.Allocator;
 import dev.waggle.manager.core.csi.VolumeOutcomes;
+import dev.waggle.manager.core.data.DataSearch;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.forecast.ForecastTrace;
@@ -76,7 +77,7 @@ final class Playback {
 
   private List<Decider> newDeciders() {
     return Stream.concat(
-            Stream.of(VolumeOutcomes.ideal(this::answers)),
+            Stream.of(VolumeOutcomes.ideal(this::answers), DataSearch.assumed(this::answers)),
             Deciders.ofTasks(new CronClock(false), new Allocator(), this::answers, any -> true)
                 .stream())
         .toList();

@@ -1,7 +1,9 @@
 package dev.waggle.manager.core.forecast;
 
+import dev.waggle.manager.core.data.DataAdvice;
 import dev.waggle.manager.core.forecast.Moves.Move;
 import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
@@ -28,7 +30,8 @@ final class Warnings {
     List<String> all = new ArrayList<>();
     limits(effects).ifPresent(all::add);
     silentNodes(effects, answers).ifPresent(all::add);
-    effects.services().forEach(effect -> ofService(effects, effect, all));
+    VolumePins pins = VolumePins.of(effects.asked().last());
+    effects.services().forEach(effect -> ofService(effects, pins, effect, all));
     if (all.size() <= MOST) {
       return all;
     }
@@ -75,7 +78,8 @@ final class Warnings {
                 + ". Tasks there may keep running after they were told to stop.");
   }
 
-  private static void ofService(Effects effects, ServiceEffect effect, List<String> all) {
+  private static void ofService(
+      Effects effects, VolumePins pins, ServiceEffect effect, List<String> all) {
     ClusterState last = effects.asked().last();
     Service service = effect.service();
     String name = service.name();
@@ -110,7 +114,11 @@ final class Warnings {
                   .map(status -> " would not begin: it " + status.message() + ".")
                   .orElse(" would not finish while its new tasks are pending."));
     }
-    if (hasLocalData(service) && effect.moves().stream().anyMatch(Moves::changeNode)) {
+    new DataAdvice(last, pins, service)
+        .trouble()
+        .filter(any -> stops)
+        .ifPresent(text -> all.add("Service " + name + ": " + text + "."));
+    if (hasLocalData(last, service) && effect.moves().stream().anyMatch(Moves::changeNode)) {
       all.add(
           "Tasks of "
               + name
@@ -124,16 +132,13 @@ final class Warnings {
     }
   }
 
-  private static boolean hasLocalData(Service service) {
+  private static boolean hasLocalData(ClusterState state, Service service) {
     return service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
-        .filter(mount -> !mount.readOnly().orElse(false))
-        .anyMatch(
-            mount ->
-                switch (mount.kind().orElse(MountType.BIND)) {
-                  case BIND -> true;
-
-                  case VOLUME -> LocalVolumes.isLocal(mount);
-                  default -> false;
-                });
+            .filter(mount -> !mount.readOnly().orElse(false))
+            .anyMatch(
+                mount ->
+                    LocalVolumes.isLocal(mount) || mount.kind().equals(Optional.of(MountType.BIND)))
+        || state.tasksOf(service.id()).stream()
+            .anyMatch(task -> !task.anonymousVolumes().isEmpty());
   }
 }

@@ -12,6 +12,7 @@ import dev.waggle.manager.core.decision.Unchanged;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.policy.PolicyAdmission;
 import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.slot.NodePins;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
@@ -74,7 +75,9 @@ public final class NodeCommands {
       return Verdict.refused(Rejection.outOfSequence());
     }
     Node changed = node.withSpec(spec).withUpdatedAt(context.wallClock());
-    draft.put(changed.withBookkeeping(inRole(node, spec.wantedRole(), demotes)));
+    draft.put(
+        NodePins.relabelled(
+            node, changed.withBookkeeping(inRole(node, spec.wantedRole(), demotes))));
     return Verdict.accepted(node.id());
   }
 

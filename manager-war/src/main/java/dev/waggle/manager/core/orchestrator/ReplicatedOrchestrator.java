@@ -6,6 +6,8 @@ import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.slot.TaskData;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ServiceTasks;
 import dev.waggle.model.id.ServiceId;
@@ -16,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * Which tasks a replicated service should have. Tasks first: those that ended or must leave their
@@ -71,12 +74,20 @@ public final class ReplicatedOrchestrator implements Decider {
           .forEach(slot -> remove(draft, context, slots.tasksIn(slot)));
     }
     if (missing < 0) {
-      surplus(slots, service).forEach(slot -> remove(draft, context, slots.standingFor(slot)));
+      surplus(draft.state(), slots, service)
+          .forEach(slot -> remove(draft, context, slots.standingFor(slot)));
     }
   }
 
-  private static List<Long> surplus(ServiceSlots slots, Service service) {
-    List<Long> order = ScaleDownOrder.of(slots.present());
+  private static List<Long> surplus(ClusterState state, ServiceSlots slots, Service service) {
+    SortedMap<Long, List<Task>> present = slots.present();
+    // Scaling up fills the lowest slots, so those with data of their own must stay the lowest.
+    boolean ownData =
+        service.policies().pinned()
+            || (service.policies().volumes().isPresent()
+                && state.tasksOf(service.id()).stream()
+                    .anyMatch(task -> !new TaskData(state, task).kept().isEmpty()));
+    List<Long> order = ownData ? List.copyOf(present.keySet()) : ScaleDownOrder.of(present);
     return order.subList(Math.toIntExact(service.spec().replicas()), order.size());
   }
 

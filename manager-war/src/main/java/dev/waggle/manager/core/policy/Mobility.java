@@ -5,6 +5,8 @@ import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.slot.TaskData;
+import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.manager.core.update.UpdateRules;
@@ -12,6 +14,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.EndedMove;
+import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.policy.Policies;
@@ -52,14 +55,41 @@ public record Mobility(ClusterState state, Service service) {
   /** Why its tasks never move, even with the setting. */
   Optional<String> forbidden() {
     Policies policies = service.policies();
-    if (policies.pinned()) {
+    if (isPinned()) {
       return Optional.of("its volumes are pinned");
     }
     // A label that an older version has stored may forbid, too.
     if (Label.REBALANCE.is(service.spec().labelsOrEmpty(), "never")) {
       return Optional.of("its label " + Label.REBALANCE.key() + " says never");
     }
+    if (!policies.volumeRules().perNode()
+        && state.tasksOf(service.id()).stream()
+            .anyMatch(task -> DesiredState.isWanted(task) && hasImageVolume(task))) {
+      return Optional.of("it has data in its image's VOLUME");
+    }
     return policies.rebalance().isPresent() ? Optional.empty() : risk(service);
+  }
+
+  /** By its own label, or because it follows another's pin. */
+  boolean isPinned() {
+    return service.policies().pinned()
+        || (VolumePins.follows(service)
+            && state.tasksOf(service.id()).stream()
+                .anyMatch(
+                    task ->
+                        DesiredState.isWanted(task)
+                            && new TaskData(state, task)
+                                .guard()
+                                .filter(guard -> !guard.pinned().isEmpty())
+                                .isPresent()));
+  }
+
+  /** A label can consent only to the loss of what the spec shows. */
+  private boolean hasImageVolume(Task task) {
+    return task.anonymousVolumes().size()
+        > service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+            .filter(AnonymousVolumes::isAnonymous)
+            .count();
   }
 
   /** Why a move could harm it: data stays behind, or two tasks of a slot must not overlap. */

@@ -76,7 +76,7 @@ public final class MoveSupervisor implements Decider {
     } else if (move.service().bookkeeping().updateRun().isPresent()) {
       move.callOff(draft, context, "the service was changed", false);
     } else if (isDrained(draft.state(), move.source())) {
-      if (runs(move.next()) || !startsFirst(move.service())) {
+      if (runs(move.next()) || !startsFirst(draft.state(), move.service())) {
         move.finish(draft, context);
       } else {
         move.callOff(draft, context, "its old node was drained", false);
@@ -99,7 +99,7 @@ public final class MoveSupervisor implements Decider {
     } else if (outdated
         || move.isTargetGone()
         || !isDrained(draft.state(), move.source())
-        || move.service().policies().pinned()) {
+        || new Mobility(draft.state(), move.service()).isPinned()) {
       move.callOff(draft, context, "the service or its node was changed", false);
     } else if (move.failure().isPresent()
         || isPast(move.next().bookkeeping().createdAtMillis() + DRAIN_LIMIT.toMillis(), context)) {
@@ -128,7 +128,7 @@ public final class MoveSupervisor implements Decider {
       Service service =
           old.serviceId()
               .flatMap(state.services()::get)
-              .filter(MoveSupervisor::startsFirst)
+              .filter(own -> startsFirst(state, own))
               .orElse(null);
       if (service != null
           && old.state() == TaskState.RUNNING
@@ -143,9 +143,9 @@ public final class MoveSupervisor implements Decider {
     }
   }
 
-  private static boolean startsFirst(Service service) {
+  private static boolean startsFirst(ClusterState state, Service service) {
     return service.spec().isReplicated()
-        && !service.policies().pinned()
-        && UpdateRules.of(TaskFactory.inForce(service)).isStartFirst();
+        && UpdateRules.of(TaskFactory.inForce(service)).isStartFirst()
+        && !new Mobility(state, service).isPinned();
   }
 }

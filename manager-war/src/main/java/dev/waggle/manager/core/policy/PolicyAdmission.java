@@ -4,7 +4,10 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.SpecFaults;
 import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.slot.DataClaims;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.NodePins;
+import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -17,12 +20,11 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LabelFault;
 import dev.waggle.model.policy.Labels;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -48,7 +50,12 @@ public final class PolicyAdmission {
     ClusterState state = draft.state();
     Optional<Rejection> refusal =
         conflict(state, service, spec, wanted)
-            .or(() -> Features.require(draft, context, Feature.POLICIES));
+            .or(
+                () ->
+                    Features.require(
+                        draft,
+                        context,
+                        wanted.volumes().isPresent() ? Feature.LOCAL_DATA : Feature.POLICIES));
     if (refusal.isEmpty()) {
       return Verdict.accepted(service.withPolicyState(kept -> kept));
     }
@@ -74,7 +81,7 @@ public final class PolicyAdmission {
   public static Optional<Rejection> conflict(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
     return circle(state, service, wanted)
-        .or(() -> wanted.pinned() ? scattered(state, service, spec) : Optional.empty())
+        .or(() -> wanted.pinned() ? scattered(state, service, spec, wanted) : Optional.empty())
         .map(SpecFaults::rejection);
   }
 
@@ -105,25 +112,31 @@ public final class PolicyAdmission {
 
   /** Nobody can tell which copy of a volume has the data, or which of two nodes to take. */
   private static Optional<LabelFault> scattered(
-      ClusterState state, Service service, ServiceSpec spec) {
+      ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
+    if (state.taskCountOf(service.id()) == 0) {
+      return Optional.empty();
+    }
     VolumePins pins = VolumePins.of(state);
     for (Task task : state.tasksOf(service.id())) {
       Node node =
           VolumePins.boundTo(state, task).filter(any -> DesiredState.isWanted(task)).orElse(null);
-      List<String> mounted = VolumePins.volumes(state, task);
-      List<String> next = LocalVolumes.of(service.name(), spec.taskTemplateOrEmpty(), task.slot());
-      boolean isNews = !service.policies().pinned() || !mounted.containsAll(next);
-      if (node != null && isNews && !Collections.disjoint(mounted, next)) {
+      List<LocalData> next = DataClaims.of(spec, wanted, task.slot());
+      List<LocalData> mounted = next.stream().filter(new TaskData(state, task)::mounts).toList();
+      boolean isNews =
+          !service.policies().pinned()
+              || !mounted.equals(next)
+              || !next.stream().allMatch(service.policies().volumeRules()::covers);
+      if (node != null && isNews && !mounted.isEmpty()) {
         if (!service.policies().pinned() && !VolumePinner.hasStarted(task)) {
-          lastRanOn(state, task).ifPresent(earlier -> pins.take(mounted, earlier));
+          lastRanOn(state, task, mounted).ifPresent(earlier -> pins.take(mounted, earlier));
         }
         Optional<String> refusal = pins.refusal(next, node);
         if (refusal.isPresent()) {
           return Optional.of(
               LabelFault.of(
                   Label.VOLUMES,
-                  "%s, and a task runs on %s. Scale the service to 0, and give the node with the data the label %sNAME=here"
-                      .formatted(refusal.get(), node.displayName(), Label.PIN.key())));
+                  "%s, and a task runs on %s. Scale the service to 0, and name the node with the data: %s"
+                      .formatted(refusal.get(), node.displayName(), NodePins.command(mounted))));
         }
         pins.take(mounted, node);
       }
@@ -132,11 +145,10 @@ public final class PolicyAdmission {
   }
 
   /** Where the service has last run with a volume of this task. */
-  private static Optional<Node> lastRanOn(ClusterState state, Task task) {
-    List<String> mounted = VolumePins.volumes(state, task);
+  private static Optional<Node> lastRanOn(ClusterState state, Task task, List<LocalData> mounted) {
     return state.tasksOf(task.serviceId().orElseThrow()).stream()
         .filter(VolumePinner::hasStarted)
-        .filter(other -> !Collections.disjoint(mounted, VolumePins.volumes(state, other)))
+        .filter(other -> mounted.stream().anyMatch(new TaskData(state, other)::mounts))
         .max(Comparator.comparingLong(other -> other.bookkeeping().createdAtMillis()))
         .flatMap(Task::nodeId)
         .flatMap(state.nodes()::get);
@@ -149,8 +161,11 @@ public final class PolicyAdmission {
       return Optional.empty();
     }
     Set<String> had = Set.copyOf(Labels.pins(node.spec()));
-    List<String> added =
-        Labels.pins(spec).stream().filter(volume -> !had.contains(volume)).toList();
+    List<LocalData> added =
+        Labels.pins(spec).stream()
+            .filter(volume -> !had.contains(volume))
+            .map(LocalData::volume)
+            .toList();
     return VolumePins.of(draft.state())
         .refusal(added, node)
         .map(

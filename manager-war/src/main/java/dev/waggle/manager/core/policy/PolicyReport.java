@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.policy;
 
+import dev.waggle.manager.core.data.DataAdvice;
 import dev.waggle.manager.core.schedule.RunFilter;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.VolumePins;
@@ -9,7 +10,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.policy.Label;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.policy.Schedule;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -61,9 +61,7 @@ public record PolicyReport(
     if (!policies.dependsOn().isEmpty()) {
       reports.add(order(service, new Dependencies(state, takesTasks, state.clusterMillis())));
     }
-    if (policies.pinned()) {
-      reports.add(pins(state, service));
-    }
+    pins(state, service).ifPresent(reports::add);
     if (service.spec().isReplicated()
         && (policies.rebalance().isPresent() || Mobility.isOn(state))) {
       reports.add(moves(state, service, takesTasks));
@@ -139,31 +137,28 @@ public record PolicyReport(
                         .stream()));
   }
 
-  private static PolicyReport pins(ClusterState state, Service service) {
+  private static Optional<PolicyReport> pins(ClusterState state, Service service) {
     VolumePins pins = VolumePins.of(state);
-    return of(
-        Label.VOLUMES,
-        "its tasks run where their volumes are, or wait",
-        LongStream.rangeClosed(1, Math.max(1, service.spec().replicas()))
-            .limit(MOST_FACTS)
-            .boxed()
-            .flatMap(
-                slot ->
-                    LocalVolumes.of(service.name(), service.spec().taskTemplateOrEmpty(), slot)
-                        .stream())
-            .distinct()
-            .map(
-                volume ->
-                    pins.holder(volume)
-                        .map(
-                            node ->
-                                PolicyFact.of(
-                                    VolumePins.has(node, volume),
-                                    NodeStanding.losesTasks(state, node.id())))
-                        .orElse(
-                            PolicyFact.of(
-                                "volume " + volume + " is pinned when a task first starts",
-                                false))));
+    DataAdvice advice = new DataAdvice(state, pins, service);
+    List<PolicyFact> facts = new ArrayList<>();
+    advice.trouble().ifPresent(text -> facts.add(PolicyFact.of(text, true)));
+    advice.ofSpec().forEach(text -> facts.add(PolicyFact.of(text, false)));
+    List<LocalData> ties = advice.ties();
+    for (LocalData data : ties) {
+      facts.add(
+          pins.holder(data)
+              .map(
+                  node ->
+                      PolicyFact.of(
+                          VolumePins.has(node, data), NodeStanding.losesTasks(state, node.id())))
+              .orElse(PolicyFact.of(data.shown() + " is pinned when a task first starts", false)));
+    }
+    String summary =
+        ties.isEmpty()
+            ? "its tasks do not follow their volumes"
+            : "its tasks run where their volumes are, or wait";
+    return Optional.of(of(Label.VOLUMES, summary, facts.stream().distinct()))
+        .filter(any -> !facts.isEmpty());
   }
 
   private static PolicyReport moves(

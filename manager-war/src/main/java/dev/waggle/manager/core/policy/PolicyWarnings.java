@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.policy;
 
+import dev.waggle.manager.core.data.DataAdvice;
 import dev.waggle.manager.core.orchestrator.SpecEquivalence;
+import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.meta.Printable;
@@ -32,8 +34,17 @@ public final class PolicyWarnings {
 
   /** Ten lines at most, the urgent ones first. */
   public static List<String> of(ClusterState state, Instant now) {
+    VolumePins pins = VolumePins.of(state);
     List<String> all =
         Stream.of(
+                state.services().stream()
+                    .filter(service -> !pins.isEmpty())
+                    .flatMap(
+                        service ->
+                            named(
+                                "Service",
+                                service.name(),
+                                new DataAdvice(state, pins, service).trouble().stream())),
                 state.servicesWithPolicies().stream()
                     .flatMap(
                         service -> named("Service", service.name(), troubles(state, service, now))),

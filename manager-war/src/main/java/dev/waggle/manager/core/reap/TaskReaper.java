@@ -35,7 +35,7 @@ public final class TaskReaper implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     for (ServiceId service : draft.dirtyServices()) {
       DirtyPlaces.tasks(draft, service).stream()
-          .filter(TaskReaper::isRemovable)
+          .filter(task -> isRemovable(draft.state(), task))
           .forEach(draft::remove);
       Optional<UpdateRun> run = runOf(draft.state(), service);
       draft.state().services().get(service).stream()
@@ -46,16 +46,17 @@ public final class TaskReaper implements Decider {
     }
   }
 
-  private static boolean isRemovable(Task task) {
-    return task.desiredState() == TaskState.REMOVE && (neverRan(task) || hasEnded(task));
+  private static boolean isRemovable(ClusterState state, Task task) {
+    return task.desiredState() == TaskState.REMOVE && (neverRan(task) || hasEnded(state, task));
   }
 
   private static boolean neverRan(Task task) {
     return task.state().isBefore(TaskState.ASSIGNED);
   }
 
-  private static boolean hasEnded(Task task) {
-    return task.state().isTerminal();
+  /** An evicted task counts as ended at once, but its successor waits for its container. */
+  private static boolean hasEnded(ClusterState state, Task task) {
+    return task.state().isTerminal() && !RestartRule.mayStillRun(state, task);
   }
 
   private static Optional<UpdateRun> runOf(ClusterState state, ServiceId service) {
@@ -73,7 +74,9 @@ public final class TaskReaper implements Decider {
           .filter(task -> !task.equals(newest))
           .filter(task -> !isCountedBy(run, task))
           .filter(task -> !settles(task, newest))
-          .filter(task -> hasEnded(task) || (neverRan(task) && !DesiredState.isWanted(task)))
+          .filter(
+              task ->
+                  hasEnded(draft.state(), task) || (neverRan(task) && !DesiredState.isWanted(task)))
           .sorted(OLDEST_FIRST)
           .limit(slot.size() - limit)
           .forEach(draft::remove);

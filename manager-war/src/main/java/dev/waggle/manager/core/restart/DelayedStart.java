@@ -50,6 +50,10 @@ public final class DelayedStart implements Decider {
   private static void letStart(Draft draft, DecisionContext context, Task task, List<Task> slot) {
     long now = context.clusterMillis();
     List<Task> running = Predecessors.stillRunning(draft.state(), slot);
+    // A timeout is no verdict, and a second writer would corrupt pinned data.
+    if (slot.stream().anyMatch(old -> Predecessors.mayStillWrite(draft.state(), old, task))) {
+      return;
+    }
     boolean isWaitedFor = !running.isEmpty() && now < awaitUntil(task);
     List<Task> unreported = UnreportedEnds.in(draft.state(), slot, now);
     if (!unreported.isEmpty() && !isWaitedFor) {

@@ -1,6 +1,8 @@
 package dev.waggle.manager.core.restart;
 
+import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
@@ -35,5 +37,14 @@ final class Predecessors {
   private static boolean isEvictedContainer(Task task) {
     return RestartRule.isEndAwaited(task)
         && task.status().containerStatus().filter(container -> container.pid() > 0).isPresent();
+  }
+
+  /** Whether it is to stop, and may still write pinned data on its successor's node. */
+  static boolean mayStillWrite(ClusterState state, Task old, Task successor) {
+
+    return !DesiredState.isWanted(old)
+        && RestartRule.mayStillRun(state, old)
+        && successor.nodeId().or(old::nodeId).equals(old.nodeId())
+        && new TaskData(state, old).isSoleWriter();
   }
 }

@@ -185,6 +185,13 @@ public final class RestartRule {
         && b.statusAppliedAtMillis() <= b.desiredShutdownAtMillis().orElse(Long.MAX_VALUE);
   }
 
+  /** Whether its container may run, on a node that can report its end. */
+  public static boolean mayStillRun(ClusterState state, Task task) {
+    return !task.state().isBefore(TaskState.ASSIGNED)
+        && (!task.state().isTerminal() || isEndAwaited(task))
+        && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
+  }
+
   /** The evicted task, whose node has now said that it has ended. */
   public static Task ended(Task evicted, long nowMillis) {
     Task.Bookkeeping b = evicted.bookkeeping();

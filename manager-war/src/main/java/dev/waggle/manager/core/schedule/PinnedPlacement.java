@@ -1,14 +1,21 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.data.DataSearch;
+import dev.waggle.manager.core.restart.RestartRule;
+import dev.waggle.manager.core.slot.DataGroup;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,66 +35,111 @@ final class PinnedPlacement {
     this.views = views;
   }
 
+  boolean isTied(Task task) {
+    return !pins.ties(task).isEmpty();
+  }
+
   /**
    * Returns why the task waits, if it does.
    *
-   * @param ranked for a task whose volumes have no node yet
+   * @param ranked for a task whose data has no node yet
    */
   Optional<String> place(
       Task task, RefusalMemory.Group group, SpreadRanker.Branch ranked, Consumer<NodeView> assign) {
-    List<String> volumes = VolumePins.volumes(state, task);
+    Optional<String> unknown = DataSearch.whyWaits(state, pins, task);
+    if (unknown.isPresent()) {
+      return unknown;
+    }
+    List<LocalData> own = pins.ties(task);
     List<String> obstacles = new ArrayList<>();
     Predicate<NodeView> take =
         view -> {
-          Optional<String> elsewhere = pins.refusal(volumes, view.node());
+          Optional<String> elsewhere = pins.refusal(own, view.node());
           if (elsewhere.isEmpty() && group.ask(view).isPresent()) {
             return false;
           }
-          Optional<String> obstacle = elsewhere.or(() -> stillUsed(task, volumes, view.node()));
+          Optional<String> obstacle = elsewhere.or(() -> stillUsed(task, own, view.node()));
           if (obstacle.isPresent()) {
             obstacles.add(obstacle.get());
             return false;
           }
-          pins.take(volumes, view.node());
+          pins.take(own, view.node());
           assign.accept(view);
           return true;
         };
+    DataGroup together = DataSearch.groupOf(state, pins, task);
     VolumePins known =
-        volumes.stream().anyMatch(volume -> pins.holder(volume).isPresent()) ? pins : inUse();
-    for (String volume : volumes) {
-      NodeView holder = known.holder(volume).map(views).orElse(null);
+        together.data().stream().anyMatch(data -> pins.holder(data).isPresent()) ? pins : inUse();
+    for (LocalData data : together.data()) {
+      NodeView holder = known.holder(data).map(views).orElse(null);
       if (holder != null) {
         return take.test(holder)
             ? Optional.empty()
             : Optional.of(
-                VolumePins.has(holder.node(), volume)
+                VolumePins.has(holder.node(), data)
                     + (obstacles.isEmpty() ? whyNot(holder, group) : ", but " + obstacles.get(0)));
       }
     }
-    return ranked.place(candidate -> take.test(candidate.view()))
+    Predicate<NodeView> suitsAll =
+        view -> {
+          boolean excluded =
+              group.ask(view).isEmpty()
+                  && together.services().size() > 1
+                  && !together.allows(view.node());
+          if (excluded) {
+            obstacles.add(
+                "no suitable node meets the constraints of %s, which share their data"
+                    .formatted(
+                        Words.names(together.services().stream().map(Service::name).toList())));
+          }
+          return !excluded;
+        };
+    return ranked.place(candidate -> suitsAll.and(take).test(candidate.view()))
         ? Optional.empty()
         : Optional.of(obstacles.stream().findFirst().orElseGet(group::tell));
   }
 
   private VolumePins inUse() {
-    inUse = inUse.or(() -> Optional.of(VolumePins.ofAllTasks(state)));
+    inUse = inUse.or(() -> Optional.of(pins.inUse()));
     return inUse.orElseThrow();
   }
 
   /**
    * Nobody waits for the end of a task on a lost node, or of a removed service, but this one must.
    */
-  private Optional<String> stillUsed(Task task, List<String> volumes, Node node) {
+  private Optional<String> stillUsed(Task task, List<LocalData> data, Node node) {
     return state.tasksOn(node.id()).stream()
-        .filter(old -> !DesiredState.isWanted(old) && VolumePins.boundTo(state, old).isPresent())
+        .filter(old -> RestartRule.mayStillRun(state, old) && precedes(old, task))
         .filter(
             old ->
-                old.serviceId().equals(task.serviceId())
-                    ? old.slot() == task.slot() && task.desiredState() != TaskState.READY
-                    : old.serviceId().flatMap(state.services()::get).isEmpty())
-        .filter(old -> !Collections.disjoint(volumes, VolumePins.volumes(state, old)))
+                data.stream().anyMatch(new TaskData(state, old)::mounts) || isUnreported(old, task))
         .findFirst()
         .map(old -> "an earlier task still uses it");
+  }
+
+  /** It may have the slot's anonymous volumes, and not have said so yet. */
+  private boolean isUnreported(Task old, Task task) {
+    return old.state().isBefore(TaskState.RUNNING)
+        && old.slot() == task.slot()
+        && state
+            .specOf(old)
+            .map(RetainedSpec::serviceName)
+            .equals(state.specOf(task).map(RetainedSpec::serviceName));
+  }
+
+  private boolean precedes(Task old, Task task) {
+    TaskData earlier = new TaskData(state, old);
+    if (!old.serviceId().equals(task.serviceId())) {
+      return earlier.service().isEmpty();
+    }
+    if (old.slot() != task.slot()) {
+      return !DesiredState.isWanted(old)
+          && earlier.service().filter(own -> VolumePins.isSingle(own.spec())).isPresent();
+    }
+    // A task that is only prepared waits for its slot later, before it starts.
+    return DesiredState.isWanted(old)
+        ? earlier.isSoleWriter()
+        : task.desiredState() != TaskState.READY;
   }
 
   private static String whyNot(NodeView holder, RefusalMemory.Group group) {

@@ -1,11 +1,13 @@
 package dev.waggle.manager.core.schedule;
 
+import dev.waggle.manager.core.data.DataSearch;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
 import java.util.List;
@@ -83,9 +85,9 @@ public record PlacementReport(
   private static List<NodeAnswer> answers(
       ClusterState state, Task task, RetainedSpec spec, Predicate<NodeId> takesTasks) {
     Demand demand = Demand.of(state, spec);
-    Optional<VolumePins> pins =
-        VolumePins.isPinned(state, task) ? Optional.of(VolumePins.of(state)) : Optional.empty();
-    List<String> volumes = VolumePins.volumes(state, task);
+    VolumePins pins = VolumePins.of(state);
+    List<LocalData> ties = pins.ties(task);
+    Optional<String> unknown = DataSearch.whyWaits(state, pins, task);
     Collection<NodeView> views =
         asked(state, task).stream()
             .map(node -> new NodeView(state, node, takesTasks.test(node.id())))
@@ -97,7 +99,7 @@ public record PlacementReport(
                 answer(
                     candidate,
                     demand,
-                    pins.flatMap(all -> all.refusal(volumes, candidate.view().node()))))
+                    pins.refusal(ties, candidate.view().node()).or(() -> unknown)))
         .sorted((a, b) -> Boolean.compare(b.accepts, a.accepts))
         .toList();
   }

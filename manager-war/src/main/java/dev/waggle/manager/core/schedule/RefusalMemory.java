@@ -67,7 +67,7 @@ final class RefusalMemory {
 
     private Optional<String> text = Optional.empty();
     private Optional<String> told = Optional.empty();
-    private boolean pinned;
+    private boolean tiedToData;
 
     private Group(String spec, Demand demand) {
       this.spec = spec;
@@ -78,12 +78,12 @@ final class RefusalMemory {
       return spec;
     }
 
-    boolean isPinned() {
-      return pinned;
+    boolean isTiedToData() {
+      return tiedToData;
     }
 
-    void setPinned(boolean now) {
-      pinned = now;
+    void markTiedToData() {
+      tiedToData = true;
     }
 
     Demand demand() {

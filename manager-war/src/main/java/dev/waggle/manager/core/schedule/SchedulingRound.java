@@ -1,8 +1,10 @@
 package dev.waggle.manager.core.schedule;
 
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.schedule.RefusalMemory.Group;
+import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -10,8 +12,11 @@ import dev.waggle.manager.core.state.Table;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.GenericResource;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
@@ -23,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The scheduler's work in one round: what it has put on each node is seen by what comes later. */
 final class SchedulingRound {
@@ -47,6 +53,7 @@ final class SchedulingRound {
   private final Outcomes outcomes;
   private final Set<ServiceId> servicesOfDecided = new HashSet<>();
   private Optional<PinnedPlacement> pinned = Optional.empty();
+  private Optional<Set<String>> keepers = Optional.empty();
   private boolean hasUnknownSpecs;
 
   SchedulingRound(
@@ -95,7 +102,7 @@ final class SchedulingRound {
     draft.changedTasks().forEach(id -> before.tasks().get(id).ifPresent(tasks::add));
     // A pin depends on other nodes than the one that refuses.
     memory.groups().stream()
-        .filter(Group::isPinned)
+        .filter(Group::isTiedToData)
         .forEach(group -> tasks.addAll(before.unassignedTasksOf(group.demand().service())));
     if (!changedNodes.isEmpty()) {
       changedNodes.forEach(node -> tasks.addAll(before.tasksOn(node)));
@@ -191,11 +198,81 @@ final class SchedulingRound {
       return;
     }
     Group group = found.get();
-    group.setPinned(VolumePins.isPinned(before, tasks.get(0).task()));
-    if (group.isPinned()) {
-      placePinned(tasks, group);
-      return;
+    List<WaitingTask> free = new ArrayList<>();
+    List<WaitingTask> tied = new ArrayList<>();
+    boolean mayBeTied = mayBeTied(tasks.get(0).task());
+    for (WaitingTask task : tasks) {
+      if (mayBeTied && pinned().isTied(task.task())) {
+        tied.add(task);
+      } else if (!placeOnLastNode(task, group)) {
+        free.add(task);
+      }
     }
+    if (mayBeTied) {
+      group.markTiedToData();
+    }
+    if (!tied.isEmpty()) {
+      placePinned(tied, group);
+    }
+    if (!free.isEmpty()) {
+      spread(free, group);
+    }
+  }
+
+  /** Spares most services the reading of all pins. */
+  private boolean mayBeTied(Task task) {
+    TaskData data = new TaskData(before, task);
+    return Features.isEnabled(before, Feature.POLICIES)
+        && data.service()
+            .filter(
+                service ->
+                    (VolumePins.follows(service) && !data.mounted().isEmpty())
+                        || keepers().contains(service.name()))
+            .isPresent();
+  }
+
+  /** The names of the services whose anonymous volumes have pins. */
+  private Set<String> keepers() {
+    keepers =
+        keepers.or(
+            () ->
+                Optional.of(
+                    before.nodes().stream()
+                        .flatMap(node -> Labels.pins(node.spec()).stream())
+                        .flatMap(key -> AnonymousVolumes.serviceOf(key).stream())
+                        .collect(Collectors.toSet())));
+    return keepers.orElseThrow();
+  }
+
+  private PinnedPlacement pinned() {
+    pinned = pinned.or(() -> Optional.of(new PinnedPlacement(before, this::view)));
+    return pinned.orElseThrow();
+  }
+
+  /** Returns whether the task is on that node now, or waits for it. */
+  private boolean placeOnLastNode(WaitingTask task, Group group) {
+    LastNode last = new LastNode(before, task.task());
+    NodeView view = last.node().flatMap(this::view).orElse(null);
+    if (view == null) {
+      return false;
+    }
+    Optional<PlacementFilter> refusal = group.ask(view);
+    if (refusal.isEmpty()) {
+      assign(task, view, group.demand(), ASSIGNED);
+    } else if (refusal.get().countsTasks() && last.awaitsRoomOn(view.node().id())) {
+      group.markTiedToData();
+      refuse(
+          task,
+          group,
+          "waits for the earlier task on " + view.node().displayName() + ", where its data is");
+    } else {
+      return false;
+    }
+    servicesOfDecided.add(group.demand().service());
+    return true;
+  }
+
+  private void spread(List<WaitingTask> tasks, Group group) {
     int placed = isRefusedByAll(group) ? 0 : placed(tasks, group);
     servicesOfDecided.add(group.demand().service());
     List<WaitingTask> left = tasks.subList(placed, tasks.size());
@@ -211,13 +288,13 @@ final class SchedulingRound {
   }
 
   private void placePinned(List<WaitingTask> tasks, Group group) {
-    PinnedPlacement placement = pinned.orElseGet(() -> new PinnedPlacement(before, this::view));
-    pinned = Optional.of(placement);
+
     SpreadRanker.Branch ranked = ranked(group.demand());
     for (WaitingTask task : tasks) {
       Optional<String> why =
-          placement.place(
-              task.task(), group, ranked, view -> assign(task, view, group.demand(), ASSIGNED));
+          pinned()
+              .place(
+                  task.task(), group, ranked, view -> assign(task, view, group.demand(), ASSIGNED));
       why.ifPresent(text -> refuse(task, group, text));
     }
     servicesOfDecided.add(group.demand().service());

@@ -7,51 +7,60 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/**
- * Which node has which pinned volume: by its label, or until then by a task that is bound there.
- */
+/** Which node has which pinned data: by its label, or until then by a task that is bound there. */
 public final class VolumePins {
   public static final int MOST_ON_A_NODE = 1_000;
 
-  private final Map<String, Node> holders = new HashMap<>();
+  private final ClusterState state;
+  private final NavigableMap<String, Node> holders = new TreeMap<>();
   private final Map<NodeId, Integer> counts = new HashMap<>();
+  private final DataClaims claims;
 
-  private VolumePins() {}
+  private VolumePins(ClusterState state, DataClaims claims) {
+    this.state = state;
+    this.claims = claims;
+  }
 
   public static VolumePins of(ClusterState state) {
-    VolumePins pins = new VolumePins();
-    state.nodes().forEach(node -> pins.take(Labels.pins(node.spec()), node));
+    VolumePins pins = new VolumePins(state, new DataClaims(state));
+    state.nodes().forEach(node -> Labels.pins(node.spec()).forEach(key -> pins.take(key, node)));
     state.servicesWithPolicies().stream()
         .filter(service -> service.policies().pinned())
-        .forEach(service -> pins.takeTasksOf(state, service.id()));
+        .forEach(service -> pins.takeTasksOf(service.id(), TaskData::claimed));
     return pins;
   }
 
-  /**
-   * Where live tasks of any service mount volumes: a deploy may pin a database after its backup.
-   */
-  public static VolumePins ofAllTasks(ClusterState state) {
-    VolumePins pins = new VolumePins();
+  /** Where live tasks mount data without a pin: a deploy may pin a database after its backup. */
+  public VolumePins inUse() {
+    VolumePins pins = new VolumePins(state, claims);
     state.retainedSpecs().stream()
-        .filter(spec -> !LocalVolumes.of(spec.serviceName(), spec.taskTemplate(), 1).isEmpty())
+        .filter(spec -> !spec.taskTemplate().containerOrEmpty().mountsOrEmpty().isEmpty())
         .map(RetainedSpec::serviceId)
         .distinct()
-        .forEach(service -> pins.takeTasksOf(state, service));
+        .filter(id -> state.services().get(id).map(VolumePins::follows).orElse(true))
+        .forEach(service -> pins.takeTasksOf(service, TaskData::mounted));
     return pins;
   }
 
-  private void takeTasksOf(ClusterState state, ServiceId service) {
+  private void takeTasksOf(ServiceId service, Function<TaskData, List<LocalData>> which) {
     for (Task task : state.tasksOf(service)) {
-      boundTo(state, task).ifPresent(node -> take(volumes(state, task), node));
+      boundTo(state, task).ifPresent(node -> take(which.apply(new TaskData(state, task)), node));
     }
   }
 
@@ -66,47 +75,95 @@ public final class VolumePins {
         .flatMap(state.nodes()::get);
   }
 
-  /** The service's label counts, also for its older tasks. */
-  public static boolean isPinned(ClusterState state, Task task) {
-    return task.serviceId()
-        .flatMap(state.services()::get)
-        .map(Service::policies)
-        .or(() -> state.specOf(task).flatMap(RetainedSpec::policies))
-        .filter(Policies::pinned)
-        .isPresent();
+  /** Whether its tasks go where pinned data is that they mount, whoever has pinned it. */
+  public static boolean follows(Service service) {
+    Policies policies = service.policies();
+    return policies.pinned()
+        || (!policies.volumeRules().perNode()
+            && policies.autoscale().isEmpty()
+            && isSingle(service.spec()));
   }
 
-  /** The task's named local volumes. */
-  public static List<String> volumes(ClusterState state, Task task) {
-    return state
-        .specOf(task)
-        .map(spec -> LocalVolumes.of(spec.serviceName(), spec.taskTemplate(), task.slot()))
-        .orElse(List.of());
+  /** A job, or one replica: nothing is lost if it does not spread. */
+  public static boolean isSingle(ServiceSpec spec) {
+    return spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob
+        || (spec.isReplicated() && spec.replicas() <= 1);
   }
 
-  /** Those of the volumes that have no node get this one. */
-  public void take(List<String> volumes, Node node) {
-    for (String volume : volumes) {
-      if (holders.putIfAbsent(volume, node) == null) {
-        counts.merge(node.id(), 1, Integer::sum);
-      }
+  public boolean isEmpty() {
+    return holders.isEmpty() && claims.isEmpty();
+  }
+
+  public DataClaims claims() {
+    return claims;
+  }
+
+  /** The data that ties the task to a node, or will once it has one. */
+  public List<LocalData> ties(Task task) {
+    TaskData own = new TaskData(state, task);
+    return own.service()
+        .map(service -> ties(service, own.declared(), task.slot()))
+        .orElseGet(own::claimed);
+  }
+
+  /** The same for a new task in that slot. */
+  public List<LocalData> ties(Service service, long slot) {
+    return ties(service, DataClaims.mounted(service.spec(), slot), slot);
+  }
+
+  private List<LocalData> ties(Service service, List<LocalData> mounted, long slot) {
+    Policies policies = service.policies();
+    String prefix = AnonymousVolumes.prefix(service.name(), slot);
+    return Stream.concat(
+            mounted.stream()
+                .filter(
+                    data ->
+                        follows(service)
+                            && (isPinned(data)
+                                || (policies.pinned() && policies.volumeRules().covers(data)))),
+            holders.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
+                .filter(
+                    key ->
+                        TaskData.keepsAnonymous(policies, true)
+                            && AnonymousVolumes.serviceOf(key).isPresent())
+                .map(LocalData::volume))
+        .toList();
+  }
+
+  /** Whether it has a node, or a pinned service will give it one. */
+  public boolean isPinned(LocalData data) {
+    return holders.containsKey(data.key()) || claims.has(data);
+  }
+
+  /** Those of the data that have no node get this one. */
+  public void take(List<LocalData> data, Node node) {
+    data.forEach(one -> take(one.key(), node));
+  }
+
+  private void take(String key, Node node) {
+    if (holders.putIfAbsent(key, node) == null) {
+      counts.merge(node.id(), 1, Integer::sum);
     }
   }
 
-  public Optional<Node> holder(String volume) {
-    return Optional.ofNullable(holders.get(volume));
+  public Optional<Node> holder(LocalData data) {
+    return Optional.ofNullable(holders.get(data.key()));
   }
 
-  /** Why a task with these volumes may not run on the node. */
-  public Optional<String> refusal(List<String> volumes, Node node) {
-    long unpinned = volumes.stream().filter(volume -> !holders.containsKey(volume)).count();
-    boolean full = unpinned > 0 && counts.getOrDefault(node.id(), 0) + unpinned > MOST_ON_A_NODE;
-    return volumes.stream()
+  public List<LocalData> withoutNode(List<LocalData> data) {
+    return data.stream().filter(one -> holder(one).isEmpty()).toList();
+  }
+
+  /** Why a task with this data may not run on the node. */
+  public Optional<String> refusal(List<LocalData> data, Node node) {
+    int more = withoutNode(data).size();
+    boolean full = more > 0 && counts.getOrDefault(node.id(), 0) + more > MOST_ON_A_NODE;
+    return data.stream()
         .flatMap(
-            volume ->
-                holder(volume)
+            one ->
+                holder(one)
                     .filter(other -> !other.id().equals(node.id()))
-                    .map(other -> has(other, volume))
+                    .map(other -> has(other, one))
                     .stream())
         .findFirst()
         .or(
@@ -115,7 +172,7 @@ public final class VolumePins {
                     .filter(any -> full));
   }
 
-  public static String has(Node node, String volume) {
-    return node.displayName() + " has volume " + volume;
+  public static String has(Node node, LocalData data) {
+    return node.displayName() + " has " + data.shown();
   }
 }

@@ -7,14 +7,17 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.DataHint;
 import dev.waggle.model.policy.Label;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -35,6 +38,7 @@ public final class Draft {
   private final List<AnsweredRequest> answered;
   private final Marks marks;
   private final Set<ServiceId> writtenServices = new HashSet<>();
+  private final Map<ServiceId, DataHint> dataHints = new HashMap<>();
 
   /** Of earlier rounds; one list for all forks. */
   private final List<ClusterEvent> events;
@@ -198,6 +202,15 @@ public final class Draft {
     return Collections.unmodifiableSet(writtenServices);
   }
 
+  /** Say what a deploy has learned of the service's data, for the tasks that this round makes. */
+  public void markSearched(ServiceId service, DataHint hint) {
+    dataHints.put(service, hint);
+  }
+
+  public DataHint dataHint(ServiceId service) {
+    return dataHints.getOrDefault(service, DataHint.NONE);
+  }
+
   /** Say that the node must be checked in this round. */
   public void markDirty(NodeId node) {
     marks.add(node);
@@ -332,6 +345,7 @@ public final class Draft {
     copy.everything = everything;
     copy.hurried = hurried;
     copy.writtenServices.addAll(writtenServices);
+    copy.dataHints.putAll(dataHints);
     return copy;
   }
 

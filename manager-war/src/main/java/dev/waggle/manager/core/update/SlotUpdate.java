@@ -7,6 +7,7 @@ import dev.waggle.manager.core.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.TaskId;
@@ -135,7 +136,7 @@ record SlotUpdate(
         .updateRun()
         .filter(
             run ->
-                !UpdateRules.of(service).isStartFirst()
+                overlapping(UpdateRules.of(service)).isEmpty()
                     || (run.slots().isEmpty() && !Trials.isUndecided(clean) && !isScaled()))
         .isPresent();
   }
@@ -148,6 +149,13 @@ record SlotUpdate(
         .filter(before -> !before.mode().equals(service.spec().mode()))
         .filter(before -> Labels.policies(before).run().equals(service.policies().run()))
         .isPresent();
+  }
+
+  /** The earlier task that goes on while its successor starts. */
+  private Optional<Task> overlapping(UpdateRules rules) {
+    return rules.isStartFirst()
+        ? serving().filter(task -> !new TaskData(state, task).isSoleWriter())
+        : Optional.empty();
   }
 
   /** The earlier task that serves, or soon may. */
@@ -174,7 +182,7 @@ record SlotUpdate(
 
   /** Puts a task of the current spec into the slot, on trial for the run. */
   void replace(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
-    Task created = replace(draft, context, rules.isStartFirst() ? serving() : Optional.empty());
+    Task created = replace(draft, context, overlapping(rules));
     Optional<TaskId> owed = created.bookkeeping().awaits().or(this::stoppedBefore);
     Task.Bookkeeping kept =
         created.bookkeeping().withAwaits(owed, created.bookkeeping().awaitUntilMillis());
@@ -201,11 +209,7 @@ record SlotUpdate(
   void retry(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
     boolean mayComplete =
         attempts.stream().noneMatch(task -> task.state() == TaskState.COMPLETE && !isDirty(task));
-    draft.put(
-        Trials.movedTo(
-            run,
-            replace(draft, context, rules.isStartFirst() ? serving() : Optional.empty()),
-            mayComplete));
+    draft.put(Trials.movedTo(run, replace(draft, context, overlapping(rules)), mayComplete));
   }
 
   /** Puts a task of the current spec into the slot at once, in the place of any other. */

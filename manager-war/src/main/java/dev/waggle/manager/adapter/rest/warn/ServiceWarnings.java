@@ -1,8 +1,12 @@
 package dev.waggle.manager.adapter.rest.warn;
 
+import dev.waggle.manager.core.data.DataAdvice;
 import dev.waggle.manager.core.policy.AutoscaleReport;
 import dev.waggle.manager.core.policy.PolicyWarnings;
 import dev.waggle.manager.core.schedule.SpreadRanker;
+import dev.waggle.manager.core.slot.DataClaims;
+import dev.waggle.manager.core.slot.VolumePins;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.GenericResource;
@@ -64,13 +68,17 @@ public final class ServiceWarnings {
    * Of the stored service: its labels, and other options for a named volume. Each node tells
    * whether it has that.
    */
-  public static List<String> ofStored(Service updated, ServiceSpec sent) {
+  public static List<String> ofStored(ClusterState state, Service updated, ServiceSpec sent) {
     Ignored ignored = new Ignored();
     updated
         .previousSpec()
         .ifPresent(previous -> ofVolumes(previous, updated.spec()).forEach(ignored::add));
     AutoscaleReport.ofIgnoredCount(updated, sent).ifPresent(ignored::add);
     PolicyWarnings.ofLabels(updated).forEach(ignored::add);
+    if (updated.policies().volumes().isPresent()
+        || !DataClaims.mounted(updated.spec(), 1).isEmpty()) {
+      new DataAdvice(state, VolumePins.of(state), updated).ofSpec().forEach(ignored::add);
+    }
     return ignored.warnings();
   }
 

@@ -6,6 +6,7 @@ import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.spec.service.Placement;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 public final class NodeRefusals {
   private final Survey survey;
   private final RetainedSpec spec;
-  private final List<String> pinned;
+  private final List<LocalData> pinned;
   private final List<Constraint> constraints;
   private final Function<Node, Optional<NodeChecks.Refused>> check;
 
@@ -46,7 +47,7 @@ public final class NodeRefusals {
     }
   }
 
-  NodeRefusals(Survey survey, RetainedSpec spec, List<String> pinned) {
+  NodeRefusals(Survey survey, RetainedSpec spec, List<LocalData> pinned) {
     this.pinned = pinned;
     this.survey = survey;
     this.spec = spec;

@@ -5,7 +5,6 @@ import dev.waggle.manager.core.orchestrator.TaskFactory;
 import dev.waggle.manager.core.orchestrator.UpdatableSlots;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.Place;
-import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.update.UpdateFailure;
 import dev.waggle.model.meta.Words;
@@ -14,7 +13,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
 import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
-import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.task.Failures;
 import dev.waggle.model.task.TaskState;
@@ -38,7 +37,7 @@ public final class ServiceHealth {
   private final List<Attempt> attempts = new ArrayList<>();
   private final Map<Attempt.Phase, List<Attempt>> byPhase = new EnumMap<>(Attempt.Phase.class);
   private final Set<Place> runningIn = new HashSet<>();
-  private final Map<Map.Entry<Long, List<String>>, Waiting> waiting = new HashMap<>();
+  private final Map<Map.Entry<Long, List<LocalData>>, Waiting> waiting = new HashMap<>();
   private final Optional<DependencyWait> dependency;
   private final Optional<Failing> failing;
   private final long wanted;
@@ -267,8 +266,7 @@ public final class ServiceHealth {
 
   /** The nodes' answers to the task, which all tasks of its spec and pinned volumes share. */
   public Waiting waiting(Task task) {
-    List<String> pinned =
-        service.policies().pinned() ? VolumePins.volumes(survey.state(), task) : List.of();
+    List<LocalData> pinned = survey.pins().ties(task);
     return waiting.computeIfAbsent(
         Map.entry(task.bookkeeping().specVersion(), pinned),
         key -> new Waiting(survey, this, task, pinned));
@@ -282,11 +280,7 @@ public final class ServiceHealth {
             .map(first -> first.task().slot())
             .orElse(wanted + 1);
     return new NodeRefusals(
-        survey,
-        TaskFactory.retainedSpec(service),
-        service.policies().pinned()
-            ? LocalVolumes.of(name(), service.spec().taskTemplateOrEmpty(), slot)
-            : List.of());
+        survey, TaskFactory.retainedSpec(service), survey.pins().ties(service, slot));
   }
 
   /** The nodes' answers to the first task that waits. */

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view.survey;
 
+import dev.waggle.manager.core.data.DataSearch;
 import dev.waggle.manager.core.schedule.FreeResources;
 import dev.waggle.manager.core.schedule.NodeChecks;
 import dev.waggle.manager.core.slot.Place;
@@ -9,6 +10,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.task.TaskState;
 import java.util.Collection;
@@ -36,7 +38,7 @@ public final class Waiting {
   private final boolean startsFirst;
 
   /** A volume that ties the task to a node. The task's own error names both. */
-  private final Optional<String> pin;
+  private final Optional<LocalData> pin;
 
   private final Map<NodeId, NodeRefusals.Refusal> byNode = new LinkedHashMap<>();
   private final Once<String> firstAnswers = new Once<>(this::firstAnswers);
@@ -47,7 +49,7 @@ public final class Waiting {
    */
   private final Optional<NodeRefusals> refusals;
 
-  Waiting(Survey survey, ServiceHealth service, Task task, List<String> pinned) {
+  Waiting(Survey survey, ServiceHealth service, Task task, List<LocalData> pinned) {
     this.survey = survey;
     this.service = service.name();
     this.task = task;
@@ -61,6 +63,7 @@ public final class Waiting {
             .state()
             .specOf(task)
             .filter(any -> task.state() == TaskState.PENDING)
+            .filter(any -> DataSearch.whyWaits(survey.state(), survey.pins(), task).isEmpty())
             .map(spec -> new NodeRefusals(survey, spec, pinned));
     List<NodeRefusals.Refusal> all = known.map(of -> of.by(asked)).orElse(List.of());
     this.refusals = known.filter(any -> !all.isEmpty() && all.size() == asked.size());
@@ -194,7 +197,7 @@ public final class Waiting {
           Stream.of(
               "To run it elsewhere, stop it, copy the volume's data, and move the node label "
                   + Label.PIN.key()
-                  + Texts.cut(pin.get())
+                  + Texts.cut(pin.get().key())
                   + "."));
     }
     return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.validation.OlderApi;
@@ -78,7 +79,7 @@ class ServiceWarningsTest {
             .build()
             .withPreviousSpec(Optional.of(mounting("data", "old")))
             .withSpec(mounting(name, option));
-    assertThat(ServiceWarnings.ofStored(updated, updated.spec()))
+    assertThat(ServiceWarnings.ofStored(ClusterState.empty(), updated, updated.spec()))
         .hasSize(warnings)
         .allMatch(text -> text.startsWith("volume data keeps its old options"))
         .noneMatch(text -> text.contains("hush"));

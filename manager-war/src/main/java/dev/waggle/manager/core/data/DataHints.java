@@ -1,0 +1,63 @@
+package dev.waggle.manager.core.data;
+
+import dev.waggle.manager.core.decision.Decider;
+import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.slot.DataClaims;
+import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.slot.TaskData;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.DataHint;
+import dev.waggle.model.policy.LocalData;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Notes on each new task where its slot has left data: the earlier tasks may soon be deleted. */
+public final class DataHints implements Decider {
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    if (!state.hasUnassignedTasks()) {
+      return;
+    }
+    for (ServiceId id : draft.dirtyServices()) {
+      if (state.services().get(id).filter(DataHints::mayHaveData).isPresent()) {
+        draft.putTasks(
+            draft.dirtyTasks(id).stream()
+                .map(Task::id)
+                .distinct()
+                .filter(task -> !draft.base().tasks().contains(task))
+                .flatMap(task -> state.tasks().get(task).stream())
+                .map(task -> task.withDataHint(hint(state, id, task, draft.dataHint(id))))
+                .toList());
+      }
+    }
+  }
+
+  private static boolean mayHaveData(Service service) {
+    return !Place.isOnNodes(service)
+        && !TaskData.ignoresPins(service.policies())
+        && (service.policies().volumes().isPresent()
+            || !DataClaims.mounted(service.spec(), 1).isEmpty());
+  }
+
+  private static DataHint hint(
+      ClusterState state, ServiceId service, Task task, DataHint ofDeploy) {
+    return ofDeploy.withLastNode(
+        state.tasksIn(service, task.slot()).stream()
+            .sorted(Comparator.comparingLong(earlier -> -earlier.bookkeeping().createdAtMillis()))
+            .flatMap(earlier -> nodeWithData(new TaskData(state, earlier)).stream())
+            .findFirst()
+            .or(ofDeploy::lastNode));
+  }
+
+  private static Optional<NodeId> nodeWithData(TaskData earlier) {
+    return earlier.hasRun() && earlier.mounted().stream().anyMatch(LocalData::writable)
+        ? earlier.task().nodeId()
+        : earlier.task().dataHint().lastNode();
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads {@code dev.waggle.volumes} and the labels below it. */
+final class VolumeLabels {
+  private final ServiceSpec spec;
+  private final Optional<Boolean> keepsAnonymous;
+  private final List<String> binds;
+  private final String word;
+
+  VolumeLabels(ServiceSpec spec, LabelReader reader) {
+    this.spec = spec;
+    keepsAnonymous = reader.read(Label.VOLUMES_ANONYMOUS, this::anonymous);
+    binds =
+        reader
+            .read(Label.VOLUMES_BINDS, VolumeLabels::targets)
+            .orElseGet(() -> reader.has(Label.VOLUMES) ? impliedBinds() : List.of());
+    word = reader.read(Label.VOLUMES, this::word).orElse("");
+  }
+
+  boolean pinned() {
+    return word.startsWith(VolumeRules.PINNED);
+  }
+
+  Optional<VolumeRules> rules() {
+    return Optional.of(
+            new VolumeRules(
+                word.equals(VolumeRules.OVERLAP),
+                word.equals(VolumeRules.PER_NODE),
+                keepsAnonymous,
+                pinned() ? binds : List.of()))
+        .filter(rules -> !rules.equals(VolumeRules.NONE));
+  }
+
+  private boolean anonymous(String value) {
+    BadValue.unless(spec.isReplicated(), ServiceLabels.needsMode(spec, "replicated"));
+    return LabelReader.oneOf(value, VolumeRules.KEEP, "renew").equals(VolumeRules.KEEP);
+  }
+
+  private static List<String> targets(String value) {
+    if (value.equalsIgnoreCase(VolumeRules.ALL_BINDS)) {
+      return List.of(VolumeRules.ALL_BINDS);
+    }
+    List<String> targets =
+        Stream.of(value.split(",", -1)).map(String::strip).filter(one -> !one.isEmpty()).toList();
+    BadValue.unless(
+        targets.stream().allMatch(target -> target.startsWith("/")),
+        "it must be all, or the targets of binds with commas between them");
+    return targets;
+  }
+
+  /** A service without a named volume can mean only its writable binds. */
+  private List<String> impliedBinds() {
+    List<LocalData> all = LocalData.of("service", spec.taskTemplateOrEmpty(), 1);
+    return all.stream().allMatch(LocalData::isBind)
+        ? all.stream().filter(LocalData::writable).map(LocalData::target).toList()
+        : List.of();
+  }
+
+  private String word(String value) {
+    String said =
+        LabelReader.oneOf(value, VolumeRules.PINNED, VolumeRules.OVERLAP, VolumeRules.PER_NODE);
+    if (!said.equals(VolumeRules.PER_NODE)) {
+      BadValue.unless(
+          spec.isReplicated() || spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob,
+          ServiceLabels.needsMode(spec, "replicated or replicated-job"));
+      // The overlap may be meant for the image's volumes, which only a node knows.
+      LocalVolumes.check(
+          spec,
+          !binds.isEmpty() || keepsAnonymous.orElse(false) || said.equals(VolumeRules.OVERLAP));
+    }
+    return said;
+  }
+}

@@ -1,0 +1,41 @@
+package dev.waggle.model.policy;
+
+import dev.waggle.model.meta.Copies;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the labels say of a service's data, beside {@code pinned}. Needs {@code Feature.LOCAL_DATA}.
+ *
+ * @param overlap whether {@code start-first} may run two tasks of a slot on pinned data
+ * @param perNode whether each node's copy is as good as any other
+ * @param keepsAnonymous whether a slot hands its anonymous volumes on; empty if no label says so
+ * @param binds the targets of the binds that are pinned
+ */
+public record VolumeRules(
+    boolean overlap, boolean perNode, Optional<Boolean> keepsAnonymous, List<String> binds) {
+  public static final VolumeRules NONE = new VolumeRules(false, false, Optional.empty(), List.of());
+  public static final String PINNED = "pinned";
+  public static final String OVERLAP = "pinned-overlap";
+  public static final String PER_NODE = "per-node";
+  public static final String KEEP = "keep";
+  static final String ALL_BINDS = "all";
+
+  public VolumeRules {
+    binds = Copies.of(binds);
+  }
+
+  /** Whether the label {@code pinned} covers this data. */
+  public boolean covers(LocalData data) {
+    return !data.isBind() || binds.contains(data.target()) || binds.contains(ALL_BINDS);
+  }
+
+  /** The value of the label that lists these targets; all binds, if no list can say them. */
+  public static String listOf(List<String> targets) {
+    String list = String.join(",", targets);
+    boolean fits =
+        list.length() <= LabelReader.LONGEST_VALUE
+            && targets.stream().allMatch(target -> target.matches("/[^,]*(?<!\\s)"));
+    return fits ? list : ALL_BINDS;
+  }
+}
