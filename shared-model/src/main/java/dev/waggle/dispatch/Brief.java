@@ -53,6 +53,9 @@ public final class Brief {
 
   private static final int ADDRESSES = 16;
 
+  /** Characters of a task's anonymous volumes, some 50 of them. */
+  private static final int MAX_VOLUME_CHARS = 4_000;
+
   /** The one value that has lines. */
   private static final Pattern PEM =
       Pattern.compile(
@@ -77,10 +80,22 @@ public final class Brief {
         said.state(),
         said.message().map(Brief::text),
         said.err().map(PayloadErrors::withoutContent).map(Brief::text),
-        said.containerStatus()
-            .map(own -> new ContainerStatus(text(own.containerId()), own.pid(), own.exitCode())),
+        said.containerStatus().map(Brief::container),
         new PortStatus(
             said.portStatus().ports().map(all -> fitting(plain(all), room, Brief::size))));
+  }
+
+  private static ContainerStatus container(ContainerStatus said) {
+    return new ContainerStatus(
+        text(said.containerId()),
+        said.pid(),
+        said.exitCode(),
+        said.bookkeeping()
+            .map(
+                own ->
+                    fitting(plain(own.volumes()), MAX_VOLUME_CHARS, name -> ENTRY + name.length()))
+            .filter(names -> !names.isEmpty())
+            .map(ContainerStatus.Bookkeeping::new));
   }
 
   /** What a node says when it opens a session. */

@@ -60,11 +60,12 @@ final class TaskRunner {
     if (task.withdrawn()) {
       return;
     }
-    outdated |=
-        underWay.filter(TaskAction.Prepare.class::isInstance).isPresent()
-            && !assigned.registryAuth().equals(task.assigned().registryAuth());
+    boolean preparing = underWay.filter(TaskAction.Prepare.class::isInstance).isPresent();
+    outdated |= preparing && !assigned.registryAuth().equals(task.assigned().registryAuth());
     boolean mustStop = !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
-    change(task.withAssigned(assigned), mustStop, now, effects, outbox);
+    // After its pull it would create the container under the old guard.
+    boolean newGuard = preparing && !assigned.data().equals(task.assigned().data());
+    change(task.withAssigned(assigned), mustStop || newGuard, now, effects, outbox);
   }
 
   void withdraw(Tick now, List<Effect> effects, StatusOutbox outbox) {
@@ -164,7 +165,7 @@ final class TaskRunner {
   }
 
   private void change(
-      LocalTask changed, boolean mustStop, Tick now, List<Effect> effects, StatusOutbox outbox) {
+      LocalTask changed, boolean cancels, Tick now, List<Effect> effects, StatusOutbox outbox) {
     task = changed;
     effects.add(new Effect.Store(task));
     notBefore = OptionalLong.empty();
@@ -172,14 +173,16 @@ final class TaskRunner {
         underWay
             .filter(a -> a instanceof TaskAction.Stop || a instanceof TaskAction.Remove)
             .isPresent();
-    if (underWay.isPresent() && mustStop && !stopping && !cancelled) {
+    if (underWay.isPresent() && cancels && !stopping && !cancelled) {
       cancelled = true;
       effects.add(new Effect.Cancel(task.id()));
     }
     step(now, effects, outbox);
   }
 
-  private void tell(TaskStatus status, Tick now, List<Effect> effects, StatusOutbox outbox) {
+  private void tell(TaskStatus reached, Tick now, List<Effect> effects, StatusOutbox outbox) {
+    TaskStatus status =
+        task.state().isTerminal() ? reached : TaskProgress.withVolumes(reached, engine);
     if (status.equals(task.status())) {
       return;
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param defect why the node must stop it, and its task has failed however it exits
  * @param ports bound on this host
  * @param warning which parts of the spec the engine has ignored
+ * @param volumes the names of those that the spec does not name
  */
 @RecordBuilder
 public record ContainerView(
@@ -29,10 +30,12 @@ public record ContainerView(
     boolean stoppedByShutdown,
     Optional<String> defect,
     List<PortConfig> ports,
-    Optional<String> warning)
+    Optional<String> warning,
+    List<String> volumes)
     implements ContainerViewBuilder.With {
   public ContainerView {
     ports = List.copyOf(ports);
+    volumes = List.copyOf(volumes);
   }
 
   /** How far it got. */
@@ -79,6 +82,7 @@ public record ContainerView(
         false,
         Optional.empty(),
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 }

@@ -44,7 +44,28 @@ public final class TaskProgress {
           ? done(status, TaskState.STARTING, "starting", engine, now)
           : done(status, TaskState.READY, "prepared", engine, now);
     }
+    if (action instanceof TaskAction.Start && status.err().isPresent() && engine.runs()) {
+      // What held up the start must not be shown while the task waits for its health check.
+      return status.withErr(Optional.empty()).withTimestamp(now);
+    }
     return status;
+  }
+
+  /** With the volumes that the spec does not name, as soon as the engine shows them. */
+  public static TaskStatus withVolumes(TaskStatus status, EngineView engine) {
+    List<String> volumes = engine.container().map(ContainerView::volumes).orElse(List.of());
+    return status
+        .containerStatus()
+        .filter(any -> !volumes.isEmpty())
+        .map(
+            own ->
+                new ContainerStatus(
+                    own.containerId(),
+                    own.pid(),
+                    own.exitCode(),
+                    Optional.of(new ContainerStatus.Bookkeeping(volumes))))
+        .map(status::withContainerStatus)
+        .orElse(status);
   }
 
   /** The time stays: {@code service ps} shows how long the task has been in its state. */
@@ -93,10 +114,12 @@ public final class TaskProgress {
     if (status.state().isBefore(TaskState.STARTING)) {
       return status;
     }
+    Optional<ContainerStatus.Bookkeeping> known =
+        status.containerStatus().flatMap(ContainerStatus::bookkeeping);
     ContainerStatus container =
         engine
             .container()
-            .map(c -> new ContainerStatus(c.id(), c.pid(), c.exitCode()))
+            .map(c -> new ContainerStatus(c.id(), c.pid(), c.exitCode(), known))
             .or(status::containerStatus)
             .orElse(new ContainerStatus("", 0, 0));
     List<PortConfig> ports = engine.container().map(ContainerView::ports).orElse(List.of());

@@ -15,9 +15,12 @@ import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.AssignmentChange;
 import dev.waggle.dispatch.AssignmentSet;
+import dev.waggle.dispatch.Brief;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerMessage.NodesGone;
 import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.dispatch.data.DataGuard;
+import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -105,6 +108,61 @@ class NodeTasksTest {
     finish(new TaskAction.Start(), StepOutcome.done(RUNNING));
     assertThat(node.outbox().dueMillis()).hasValue(millis);
     assertThat(node.outbox().batch(10)).containsExactly(new TaskStatusUpdate(id(1), status()));
+  }
+
+  @Test
+  void a_changed_guard_reaches_a_task_that_is_preparing() {
+    set(assigned(1, TaskState.RUNNING));
+    finish(new TaskAction.Accept(), StepOutcome.done());
+    AssignedTask guarded =
+        assigned(1, TaskState.RUNNING)
+            .withData(Optional.of(new DataGuard(List.of(), List.of("db"), false)));
+    assertThat(set(guarded)).contains(new Effect.Cancel(id(1)));
+    assertThat(finish(new TaskAction.Prepare(), StepOutcome.temporary("interrupted")))
+        .contains(
+            new Effect.Begin(new LocalTask(guarded, status(), false), new TaskAction.Prepare()));
+    assertThat(status().err()).isEmpty();
+  }
+
+  @Test
+  void a_task_that_waits_for_its_health_check_shows_its_volumes_and_no_old_error() {
+    set(assigned(1, TaskState.RUNNING));
+    finish(new TaskAction.Accept(), StepOutcome.done());
+    finish(new TaskAction.Prepare(), StepOutcome.done(CREATED));
+    finish(new TaskAction.Start(), StepOutcome.temporary("Compose still writes"));
+    millis += TaskRunner.RETRY_MILLIS;
+    node.tick(now());
+    finish(
+        new TaskAction.Start(),
+        StepOutcome.done(
+            RUNNING.withHealth(ContainerView.Health.STARTING).withVolumes(List.of("v"))));
+    assertThat(status().state()).isEqualTo(TaskState.STARTING);
+    assertThat(status().err()).isEmpty();
+    assertThat(reportedVolumes()).containsExactly("v");
+
+    node.seen(id(1), Optional.of(ContainerView.exited("c1", 1)), now());
+    assertThat(reportedVolumes()).containsExactly("v");
+  }
+
+  @Test
+  void a_task_from_before_an_upgrade_reports_its_volumes_once() {
+    run();
+    node = new NodeTasks(Optional.empty(), node.tasks().values());
+    node.resume(now());
+    ContainerView shown = RUNNING.withVolumes(List.of("v", "not\nplain", "long".repeat(2_000)));
+    finish(new TaskAction.Await(), StepOutcome.done(shown));
+    assertThat(reportedVolumes()).containsExactly("v");
+    assertThat(EngineJson.api().toJson(status())).doesNotContain("plain");
+
+    node.outbox().acknowledged(node.outbox().batch(1));
+    set(assigned(1, TaskState.RUNNING));
+    node.seen(id(1), Optional.of(shown), now());
+    assertThat(node.outbox().batch(1)).isEmpty();
+  }
+
+  private List<String> reportedVolumes() {
+    TaskStatus kept = Brief.status(node.outbox().batch(1).get(0).status(), 0);
+    return assigned(1, TaskState.RUNNING).task().withStatus(kept).anonymousVolumes();
   }
 
   @Test

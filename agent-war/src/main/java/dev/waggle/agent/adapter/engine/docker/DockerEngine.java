@@ -218,6 +218,7 @@ public final class DockerEngine
 
   @Override
   public void pull(AssignedTask task, Consumer<Progress> progress) {
+    dataOf(task).ifPresent(GuardedData::beforePull);
     images.pull(task, progress);
   }
 
@@ -227,10 +228,14 @@ public final class DockerEngine
       return inspect(TaskRef.of(task)).orElseThrow(() -> missing(task));
     }
     new ContainerSpecTranslator(task).acceptEngine(questions::highestApi);
+    AssignedTask kept =
+        dataOf(task)
+            .map(data -> data.beforeCreate().orElseThrow(() -> images.missing(task)))
+            .orElse(task);
     try {
       return sockets
-          .map(own -> own.create(task, change -> made(task, change)))
-          .orElseGet(() -> made(task, request -> {}));
+          .map(own -> own.create(task, change -> made(kept, change)))
+          .orElseGet(() -> made(kept, request -> {}));
     } catch (RuntimeException e) {
       throw TaskNetworks.judged(task, EngineAnswers.failure("", e));
     }
@@ -246,6 +251,7 @@ public final class DockerEngine
     if (found.phase() != Phase.CREATED) {
       return found;
     }
+    dataOf(task).ifPresent(GuardedData::beforeStart);
     files.write(ref, found.id(), contents, security(contents.size()).forTask(task));
     starting.add(ref.task());
     try {
@@ -426,6 +432,10 @@ public final class DockerEngine
     quick.close();
     measuring.close();
     patient.close();
+  }
+
+  private Optional<GuardedData> dataOf(AssignedTask task) {
+    return task.data().map(guard -> new GuardedData(task, guard, questions, disks));
   }
 
   private Optional<TaskNetworks> networksOf(AssignedTask task) {

@@ -107,7 +107,8 @@ final class EngineAnswers {
         false,
         Optional.empty(),
         ports(container.path("NetworkSettings").path("Ports")),
-        TaskWarnings.of(container));
+        TaskWarnings.of(container),
+        EngineDisks.unnamedVolumes(container));
   }
 
   /** Paused is running, too: it holds what it has. */

@@ -10,6 +10,7 @@ import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.dispatch.data.DataReport.DataUser;
 import dev.waggle.dispatch.data.DataReport.UsedMount;
 import dev.waggle.dispatch.data.DataReport.VolumeCopy;
+import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.LocalVolumes;
@@ -96,7 +97,7 @@ final class EngineDisks {
   }
 
   /** Where its files are. A device is mounted only while a container runs. */
-  static Optional<String> directoryOf(JsonNode volume) {
+  private static Optional<String> directoryOf(JsonNode volume) {
     JsonNode device = volume.at("/Options/device");
     boolean bound = volume.at("/Options/o").asText("").contains("bind");
     return Optional.of((bound ? device : volume.path("Mountpoint")).asText(""))
@@ -151,6 +152,27 @@ final class EngineDisks {
             ? shortName(project, labels.path(SERVICE).asText(""))
             : labels.path("com.docker.compose.service").asText(""),
         mounts(listed));
+  }
+
+  /**
+   * Of a task's container as the engine shows it alone: the volumes that its spec does not name.
+   */
+  static List<String> unnamedVolumes(JsonNode container) {
+    Optional<String> service = Optional.of(container.at("/Config/Labels").path(SERVICE).asText(""));
+    List<String> requested =
+        container
+            .at("/HostConfig/Mounts")
+            .valueStream()
+            .map(mount -> mount.path("Source").asText(""))
+            .toList();
+    return mounts(container).stream()
+        .filter(
+            mount ->
+                mount.anonymous()
+                    ? !requested.contains(mount.source())
+                    : AnonymousVolumes.serviceOf(mount.source()).equals(service))
+        .map(UsedMount::source)
+        .toList();
   }
 
   static String shortName(String stack, String service) {

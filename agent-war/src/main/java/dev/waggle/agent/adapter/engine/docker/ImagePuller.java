@@ -92,6 +92,11 @@ final class ImagePuller implements AutoCloseable {
             () -> EngineFailure.unclear("the image was removed after its pull: pulling it again"));
   }
 
+  /** The same for an image that is found missing before the create. */
+  EngineFailure missing(AssignedTask task) {
+    return explain(task, EngineFailure.fatal("No such image: " + wanted(task).name()));
+  }
+
   @Override
   public void close() {
     pulls.close();

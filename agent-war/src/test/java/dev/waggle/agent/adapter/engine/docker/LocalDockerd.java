@@ -70,6 +70,18 @@ final class LocalDockerd {
     return started(new LocalDockerd(directory, wrapper, List.of("--userns-remap", "daemon")));
   }
 
+  /** One that has other files in this subdirectory than the test sees there. */
+  static LocalDockerd startWithOwn(String name) throws IOException, InterruptedException {
+    Path directory = Files.createTempDirectory("waggle-dockerd");
+    String own = Files.createDirectory(directory.resolve(name)).toString();
+    String script = "mount -t tmpfs tmpfs \"$0\"; exec \"$@\"";
+    return started(
+        new LocalDockerd(
+            directory,
+            List.of("unshare", "--mount", "--propagation=slave", "sh", "-ec", script, own),
+            List.of()));
+  }
+
   private static LocalDockerd started(LocalDockerd dockerd)
       throws IOException, InterruptedException {
     try {

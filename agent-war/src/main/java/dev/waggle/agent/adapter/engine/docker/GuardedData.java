@@ -1,0 +1,193 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.data.DataGuard;
+import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.dispatch.data.DataReport.DataUser;
+import dev.waggle.dispatch.data.DataReport.UsedMount;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountBuilder;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.spec.volume.VolumeOptions;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Applies a task's {@link DataGuard}. A task that must wait gets an unclear failure: it is tried
+ * again, and the breaker holds nothing against the engine.
+ */
+final class GuardedData {
+  private final AssignedTask task;
+  private final DataGuard guard;
+  private final TaskSpec spec;
+  private final EngineQuestions questions;
+  private final EngineDisks disks;
+
+  GuardedData(AssignedTask task, DataGuard guard, EngineQuestions questions, EngineDisks disks) {
+    this.task = task;
+    this.guard = guard;
+    this.spec = task.task().spec().orElse(TaskSpec.EMPTY);
+    this.questions = questions;
+    this.disks = disks;
+  }
+
+  /** Also here, or a task that waits would ask its registry each second. */
+  void beforePull() {
+    if (!guard.expected().isEmpty()) {
+      requireExpected(dataOf(withKeptVolumes().orElse(spec)));
+    }
+  }
+
+  /** The task as its container is created; empty if its image is needed for that, and missing. */
+  Optional<AssignedTask> beforeCreate() {
+    Optional<TaskSpec> kept = withKeptVolumes();
+    kept.map(this::dataOf).ifPresent(this::requireExpected);
+    return kept.map(named -> task.withTask(task.task().withSpec(named)));
+  }
+
+  /** A created container holds its volumes, but not its paths. */
+  void beforeStart() {
+    List<LocalData> mounted = dataOf(spec);
+    requireExpected(mounted.stream().filter(data -> data.path().isPresent()).toList());
+    List<LocalData> written =
+        mounted.stream()
+            .filter(data -> data.writable() && guard.pinned().contains(data.key()))
+            .toList();
+    if (!written.isEmpty()) {
+      questions.runningContainers().stream()
+          .map(EngineDisks::user)
+          .filter(this::isPredecessor)
+          .forEach(user -> written.forEach(data -> refuseWriter(user, data)));
+    }
+  }
+
+  private boolean isPredecessor(DataUser user) {
+    return user.isOfCompose()
+        && (user.project().equals(stack())
+            || user.service().equals(EngineDisks.shortName(stack(), task.serviceName())));
+  }
+
+  private static void refuseWriter(DataUser user, LocalData data) {
+    if (user.mounts().stream()
+        .filter(UsedMount::writable)
+        .map(UsedMount::source)
+        .anyMatch(
+            source ->
+                source.equals(data.source())
+                    || data.path().filter(path -> LocalData.overlap(path, source)).isPresent())) {
+      throw EngineFailure.unclear(
+          "Compose's container %s still writes the pinned %s: run \"docker compose down\" for the project %s on this node"
+              .formatted(user.name(), data.shown(), user.project()));
+    }
+  }
+
+  private void requireExpected(List<LocalData> mounted) {
+    for (LocalData data : mounted) {
+      if (guard.expected().contains(data.key())) {
+        data.path().ifPresentOrElse(path -> requirePath(data, path), () -> requireVolume(data));
+      }
+    }
+  }
+
+  private void requireVolume(LocalData data) {
+    if (questions.volume(data.source()).isEmpty()) {
+      throw gone(data, "docker volume create " + data.source());
+    }
+  }
+
+  private void requirePath(LocalData data, String path) {
+    Content content = disks.paths().look(path).content();
+    if (content == Content.MISSING) {
+      throw gone(data, "mkdir -p " + path);
+    }
+    if (content == Content.UNKNOWN) {
+      throw EngineFailure.unclear(
+          "cannot tell whether the pinned %s exists: let the node read %s"
+              .formatted(data.shown(), path));
+    }
+  }
+
+  private static EngineFailure gone(LocalData data, String command) {
+    return EngineFailure.unclear(
+        "pinned %s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there"
+            .formatted(data.shown(), DataGuard.GONE, command));
+  }
+
+  private List<LocalData> dataOf(TaskSpec mounting) {
+    return LocalData.of(task.serviceName(), mounting, task.task().slot());
+  }
+
+  private Optional<TaskSpec> withKeptVolumes() {
+    return guard.keepsAnonymous()
+        ? disks.volumesOf(new ContainerSpecTranslator(task).image().name()).map(this::keeping)
+        : Optional.of(spec);
+  }
+
+  /** As for the engine, a mount of a parent directory does not cover a {@code VOLUME}. */
+  private TaskSpec keeping(List<String> ofImage) {
+    ContainerSpec container = spec.containerOrEmpty();
+    List<Mount> mounts = new ArrayList<>(container.mountsOrEmpty());
+    Set<String> covered = new HashSet<>();
+    mounts.forEach(mount -> covered.add(cleaned(mount.target().orElse(""))));
+    new ContainerSpecTranslator(task).filePlaces().forEach(place -> covered.add(cleaned(place)));
+    for (String target : ofImage) {
+      if (covered.add(cleaned(target))) {
+        mounts.add(
+            MountBuilder.builder()
+                .type(Optional.of(MountType.VOLUME.apiName()))
+                .target(Optional.of(target))
+                .extra(Extra.NONE)
+                .build());
+      }
+    }
+    mounts.replaceAll(mount -> AnonymousVolumes.isAnonymous(mount) ? named(mount) : mount);
+    return spec.withContainerSpec(container.withMounts(mounts));
+  }
+
+  private static String cleaned(String target) {
+    return Path.of(target).normalize().toString();
+  }
+
+  private Mount named(Mount mount) {
+    Optional<VolumeOptions> options = mount.volumeOptions();
+    Map<String, String> labels =
+        new TreeMap<>(options.flatMap(VolumeOptions::labels).orElse(Map.of()));
+    if (!stack().isEmpty()) {
+      labels.put(Labels.STACK, stack());
+    }
+    return mount
+        .withSource(
+            Optional.of(
+                AnonymousVolumes.name(
+                    task.serviceName(), task.task().slot(), mount.target().orElse(""))))
+        .withVolumeOptions(
+            Optional.of(
+                new VolumeOptions(
+                    options.flatMap(VolumeOptions::noCopy),
+                    Optional.of(labels),
+                    options.flatMap(VolumeOptions::subpath),
+                    options.flatMap(VolumeOptions::driverConfig),
+                    Extra.NONE)));
+  }
+
+  private String stack() {
+    return task.serviceLabels()
+        .getOrDefault(
+            Labels.STACK,
+            spec.containerOrEmpty().labels().orElse(Map.of()).getOrDefault(Labels.STACK, ""));
+  }
+}

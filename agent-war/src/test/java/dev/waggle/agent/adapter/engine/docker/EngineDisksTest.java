@@ -1,0 +1,60 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport.Content;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** An engine's failure never reads as a lack of data. */
+class EngineDisksTest {
+  private static final DataQuery QUERY =
+      new DataQuery(List.of(""), List.of("/srv/db"), List.of("db"), List.of());
+  private final AnsweringEngine engine =
+      new AnsweringEngine()
+          .answers("GET /info", 200, "{\"NCPU\":1,\"ID\":\"x\",\"DockerRootDir\":\"/one\"}")
+          .answers("GET /volumes", 200, "{\"Volumes\":null}")
+          .answers("GET /containers/json", 200, "[]");
+  private final EngineDisks disks =
+      new EngineDisks(
+          new EngineQuestions(engine),
+          new NetworkRequests(engine, new ObjectMapper()),
+          Optional::empty);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "GET /volumes|404|{}",
+        "GET /volumes|200|{\"Volumes\":[],\"Warnings\":[\"local failed\"]}",
+        "GET /containers/json|200|[{}",
+        "GET /images/db/json|500|{}",
+        "POST /containers/create|503|{}"
+      })
+  void one_failed_answer_fails_the_report(String request, int status, String json) {
+    assertThat(disks.report(QUERY).volumes()).isEmpty();
+    engine.answers(request, status, json);
+    assertThatThrownBy(() -> disks.report(QUERY)).isInstanceOf(EngineFailure.class);
+  }
+
+  @Test
+  void a_path_is_unknown_if_the_engine_refuses_to_tell() {
+    engine.answers("POST /containers/create", 403, "{\"message\":\"denied by a plugin\"}");
+    assertThat(disks.report(QUERY).paths().get(0).content()).isEqualTo(Content.UNKNOWN);
+  }
+
+  @Test
+  void two_engines_with_one_id_have_different_storage() {
+    String first = disks.report(QUERY).storage();
+    assertThat(disks.report(QUERY).storage()).isEqualTo(first);
+    engine.answers("GET /info", 200, "{\"NCPU\":1,\"ID\":\"x\",\"DockerRootDir\":\"/two\"}");
+    assertThat(disks.report(QUERY).storage()).isNotEqualTo(first);
+  }
+}

@@ -1,0 +1,168 @@
+package dev.waggle.manager.adapter.gate.agents;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.data.DataFrame;
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.dispatch.data.DataReport.VolumeCopy;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.data.Inventory;
+import dev.waggle.manager.core.logs.Calls;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class DataRoundTest {
+  private static final DataQuery QUERY =
+      new DataQuery(List.of(""), List.of("/db"), List.of(), List.of());
+  private static final List<HostPath> PATHS =
+      List.of(new HostPath("/db", Content.EMPTY, "/db", "1", false));
+  private static final byte[] FROZEN = new byte[0];
+  private static final Duration PATIENT = Duration.ofMinutes(1);
+
+  private final Set<NodeId> redialed = new HashSet<>();
+  private final Set<NodeId> open = new HashSet<>();
+  private int peak;
+
+  private static Node node(String name, long format) {
+    Node node = Clusters.node(name).build();
+    return node.withBookkeeping(node.bookkeeping().withReadsFormat(OptionalLong.of(format)));
+  }
+
+  private static Node node(String name) {
+    return node(name, Feature.LOCAL_DATA.format());
+  }
+
+  private static byte[] report(String volume, List<HostPath> paths) {
+    return DataFrame.of(
+        DataFrame.REPORT,
+        EngineJson.log()
+            .toJsonBytes(
+                new DataReport(
+                    "s",
+                    List.of(new VolumeCopy(volume, false, false)),
+                    paths,
+                    List.of(),
+                    Map.of())));
+  }
+
+  private Inventory ask(List<Node> nodes, byte[] answer, Duration timeout) {
+    Inventory found = new DataRound(loop -> new Agents(loop, answer), QUERY).ask(nodes, timeout);
+    assertThat(open).isEmpty();
+    assertThat(found.reports().size() + found.silent().size()).isEqualTo(nodes.size());
+    return found;
+  }
+
+  private String silence(byte[] answer) {
+    return String.join("", ask(List.of(node("n")), answer, PATIENT).silent().values());
+  }
+
+  @Test
+  void a_thousand_nodes_answer_through_a_bounded_number_of_calls() {
+    List<Node> nodes = IntStream.range(0, 1000).mapToObj(i -> node("n" + i + "x")).toList();
+    assertThat(ask(nodes, report("a\nb", PATHS), PATIENT).reports().values())
+        .hasSize(1000)
+        .allMatch(report -> report.volumes().get(0).name().equals("a b"));
+    assertThat(peak).isEqualTo(DataRound.MAX_CALLS);
+  }
+
+  @Test
+  void down_and_older_nodes_are_not_called() {
+    assertThat(
+            ask(
+                    List.of(Clusters.node("a").down().build(), node("b", 5)),
+                    report("v", PATHS),
+                    PATIENT)
+                .silent()
+                .values())
+        .containsExactlyInAnyOrder("is Down", "runs an older version");
+    assertThat(peak).isZero();
+  }
+
+  @Test
+  void all_but_a_complete_report_is_silence() {
+    assertThat(silence(Arrays.copyOf(report("v", PATHS), 40))).isEqualTo("does not answer");
+    assertThat(silence(report("v", List.of()))).isEqualTo("does not answer");
+    assertThat(silence(DataFrame.of(DataFrame.REPORT, "{}".getBytes(UTF_8))))
+        .isEqualTo("does not answer");
+    assertThat(silence(DataFrame.of(DataFrame.NO_ENGINE, new byte[0])))
+        .isEqualTo("cannot reach its engine");
+    assertThat(silence(report("v".repeat(DataFrame.MAX_BYTES), PATHS)))
+        .isEqualTo("has too much to list");
+    assertThat(ask(List.of(node("n")), FROZEN, Duration.ofMillis(50)).silent())
+        .containsValue("does not answer");
+  }
+
+  /** Each is redialing at first. Then it sends the answer in two parts, and closes. */
+  private final class Agents implements Calls {
+    private final Executor loop;
+    private final byte[] answer;
+
+    Agents(Executor loop, byte[] answer) {
+      this.loop = loop;
+      this.answer = answer;
+    }
+
+    @Override
+    public Optional<Calls.Call> call(NodeId node, Calls.Hearer hearer) {
+      if (redialed.add(node)) {
+        return Optional.empty();
+      }
+      open.add(node);
+      peak = Math.max(peak, open.size());
+      return Optional.of(
+          new Calls.Call() {
+            private boolean sent;
+
+            @Override
+            public void send(byte[] bytes) {
+              if (answer.length > 0) {
+                loop.execute(() -> hearer.heard(Arrays.copyOf(answer, 2)));
+              }
+            }
+
+            @Override
+            public void read() {
+              if (sent) {
+                hangUp();
+                loop.execute(hearer::ended);
+              } else {
+                loop.execute(() -> hearer.heard(Arrays.copyOfRange(answer, 2, answer.length)));
+              }
+              sent = true;
+            }
+
+            @Override
+            public void hangUp() {
+              open.remove(node);
+            }
+          });
+    }
+
+    @Override
+    public boolean isRedialing(NodeId node) {
+      return true;
+    }
+
+    @Override
+    public boolean isFull(NodeId node) {
+      return false;
+    }
+  }
+}
