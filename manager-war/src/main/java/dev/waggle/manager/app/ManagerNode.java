@@ -23,6 +23,7 @@ import dev.waggle.manager.app.console.KnownSessions;
 import dev.waggle.manager.app.console.LeaderStore;
 import dev.waggle.manager.app.console.Reception;
 import dev.waggle.manager.app.manager.CurrentManager;
+import dev.waggle.manager.app.manager.DataSearcher;
 import dev.waggle.manager.app.membership.NodeAddresses;
 import dev.waggle.manager.app.membership.NodeMembership;
 import dev.waggle.manager.app.membership.Steps;
@@ -63,6 +64,7 @@ final class ManagerNode implements AutoCloseable {
   private final Reception.Parts console;
   private final ViewSource views;
   private final Gate gate;
+  private final List<DataSearcher> searchers;
 
   /**
    * Makes the parts; opens nothing and begins no thread yet.
@@ -123,6 +125,7 @@ final class ManagerNode implements AutoCloseable {
                 Optional.of(home.directory())),
             secret);
     gate.callNodesOf(membership.current()::known);
+    this.searchers = DataSearcher.of(current, gate.disks());
     this.views = membership.newViews();
     gate.streamViewsOf(views, ViewStreams.PERIOD);
   }
@@ -167,6 +170,7 @@ final class ManagerNode implements AutoCloseable {
   void open() {
     config.metrics().map(Addressing::socketAddress).ifPresent(gate::openMetrics);
     membership.start();
+    searchers.forEach(DataSearcher::start);
     gate.openLocal(home.socket(), home.socketGroup())
         .whenComplete(
             (opened, failure) -> {
@@ -281,6 +285,7 @@ final class ManagerNode implements AutoCloseable {
   @Override
   public void close() {
     try {
+      searchers.forEach(DataSearcher::close);
       console.port().close();
       gate.close();
     } finally {

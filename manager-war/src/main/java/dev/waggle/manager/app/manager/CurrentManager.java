@@ -67,6 +67,7 @@ public final class CurrentManager
   private final Supplier<LocalStatus> status;
   private final NodeFacts facts;
   private volatile Runnable sessionsListener = () -> {};
+  private volatile Runnable stateListener = () -> {};
   private volatile Optional<ManagerRuntime> part = Optional.empty();
 
   private volatile CompletableFuture<Void> nextChange = new CompletableFuture<>();
@@ -129,11 +130,22 @@ public final class CurrentManager
     sessionsListener.run();
   }
 
+  /** Sets the one listener, which must not block. */
+  void onStateChanged(Runnable listener) {
+    stateListener = listener;
+  }
+
+  /** An entry was applied, or the leader may have changed. */
+  public void stateChanged() {
+    stateListener.run();
+  }
+
   /** The leader may have changed. */
   public void leadershipChanged() {
     CompletableFuture<Void> told = nextChange;
     nextChange = new CompletableFuture<>();
     told.complete(null);
+    stateChanged();
   }
 
   @Override

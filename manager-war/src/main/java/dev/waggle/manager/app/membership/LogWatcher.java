@@ -33,6 +33,7 @@ record LogWatcher(
     runtime.listed().told(entry.state());
     history.applied(entry);
     events.applied(entry);
+    runtime.current().stateChanged();
     if (changes(entry, ObjectKind.NODE)) {
       stateChanged.run();
       leadershipChanged(); // a leader counts as known only with its address

@@ -1,0 +1,132 @@
+package dev.waggle.manager.app.manager;
+
+import dev.waggle.manager.core.data.DataSearch;
+import dev.waggle.manager.core.data.Inventory;
+import dev.waggle.manager.core.data.NodeDisks;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.node.Threads;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Carries out one kind of {@link DataSearch} while this manager leads, on a thread of its own. */
+public final class DataSearcher implements AutoCloseable {
+  private static final Logger LOG = System.getLogger(DataSearcher.class.getName());
+
+  /** The state of a busy swarm changes all the time. */
+  private static final long PAUSE_MILLIS = 200;
+
+  private final Supplier<Optional<ClusterState>> leading;
+  private final Consumer<Command<?>> submit;
+  private final NodeDisks disks;
+  private final Function<ClusterState, Optional<DataSearch>> kind;
+  private final Duration period;
+  private final BlockingQueue<Boolean> changes = new ArrayBlockingQueue<>(1);
+  private final Thread thread = Threads.daemon("waggle-data-search", this::run);
+  private volatile boolean closed;
+  private Optional<DataSearch> last = Optional.empty();
+  private long dueNanos = System.nanoTime();
+  private boolean failing;
+
+  /**
+   * @param leading the state; empty unless this manager leads
+   */
+  DataSearcher(
+      Supplier<Optional<ClusterState>> leading,
+      Consumer<Command<?>> submit,
+      NodeDisks disks,
+      Function<ClusterState, Optional<DataSearch>> kind,
+      Duration period) {
+    this.leading = leading;
+    this.submit = submit;
+    this.disks = disks;
+    this.kind = kind;
+    this.period = period;
+  }
+
+  /** One of each kind, so that no task waits while a silent node is asked about its pins. */
+  public static List<DataSearcher> of(CurrentManager manager, NodeDisks disks) {
+    Supplier<Optional<ClusterState>> leading =
+        () -> manager.known().filter(any -> manager.thisNodeLeads());
+    DataSearcher waiting =
+        new DataSearcher(
+            leading, manager::submit, disks, DataSearch::ofWaiting, Duration.ofSeconds(3));
+    manager.onStateChanged(waiting::wake);
+    return List.of(
+        waiting,
+        new DataSearcher(
+            leading, manager::submit, disks, DataSearch::ofUnusedPins, Duration.ofSeconds(30)));
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  void wake() {
+    changes.offer(true);
+  }
+
+  private void run() {
+    try {
+      while (!closed) {
+        try {
+          search();
+          failing = false;
+        } catch (RejectedException e) {
+          LOG.log(Level.DEBUG, "cannot store where data is: {0}", e.getMessage());
+        } catch (RuntimeException | Error e) {
+          LOG.log(failing ? Level.DEBUG : Level.WARNING, "a search for data failed: retrying", e);
+          failing = true;
+        }
+        Thread.sleep(PAUSE_MILLIS);
+        changes.poll(dueNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** A new question is asked at once, and the same one again only after the period. */
+  void search() {
+    if (System.nanoTime() - dueNanos >= 0) {
+      last = Optional.empty();
+      dueNanos = System.nanoTime() + period.toNanos();
+    }
+    Optional<DataSearch> before = last;
+    last = leading.get().flatMap(kind);
+    last.filter(
+            now ->
+                before
+                    .filter(
+                        old -> old.query().equals(now.query()) && old.tasks().equals(now.tasks()))
+                    .isEmpty())
+        .ifPresent(this::ask);
+  }
+
+  private void ask(DataSearch search) {
+    Inventory found = disks.ask(search.nodes(), search.query());
+    dueNanos = System.nanoTime() + period.toNanos();
+    // A close cuts the wait short, and says nothing about the nodes.
+    leading
+        .get()
+        .filter(any -> !closed)
+        .flatMap(now -> search.conclusion(now, found))
+        .ifPresent(submit);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    Threads.end(Duration.ofSeconds(2), thread);
+  }
+}

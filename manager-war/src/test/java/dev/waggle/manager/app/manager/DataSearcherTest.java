@@ -1,0 +1,88 @@
+package dev.waggle.manager.app.manager;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.data.DataSearch;
+import dev.waggle.manager.core.data.Inventory;
+import dev.waggle.manager.core.data.NodeDisks;
+import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DataSearcherTest {
+  private static final Duration NEVER = Duration.ofDays(1);
+  private static final DataReport NOTHING =
+      new DataReport("s", List.of(), List.of(), List.of(), Map.of());
+
+  private final AtomicInteger asked = new AtomicInteger();
+  private final List<Command<?>> submitted = new CopyOnWriteArrayList<>();
+  private volatile Optional<ClusterState> leading = withUnusedPin("old");
+
+  private static Optional<ClusterState> withUnusedPin(String volume) {
+    Node node = Clusters.node("n").label("dev.waggle.volume." + volume, "here").build();
+    Node current =
+        node.withBookkeeping(
+            node.bookkeeping().withReadsFormat(OptionalLong.of(Feature.LOCAL_DATA.format())));
+    return Optional.of(Clusters.clusterWith(() -> Stream.of(current)));
+  }
+
+  private DataSearcher searcher(Duration period, Runnable whileAsking) {
+    NodeDisks disks =
+        (nodes, query) -> {
+          asked.incrementAndGet();
+          whileAsking.run();
+          return new Inventory(Map.of(Clusters.nodeId("n"), NOTHING), Map.of());
+        };
+    return new DataSearcher(() -> leading, submitted::add, disks, DataSearch::ofUnusedPins, period);
+  }
+
+  @Test
+  void a_change_of_the_state_asks_a_new_question_at_once() {
+    try (DataSearcher searcher = searcher(NEVER, () -> {})) {
+      searcher.start();
+      await().until(() -> submitted.size() == 1);
+      leading = withUnusedPin("other");
+      searcher.wake();
+      await().until(() -> submitted.size() == 2);
+    }
+  }
+
+  @Test
+  void the_same_question_waits_for_the_period() {
+    DataSearcher searcher = searcher(NEVER, () -> {});
+    searcher.search();
+    searcher.search();
+    assertThat(asked).hasValue(1);
+  }
+
+  @Test
+  void a_search_that_throws_is_repeated() {
+    try (DataSearcher searcher =
+        searcher(Duration.ZERO, () -> assertThat(asked).hasValueGreaterThan(1))) {
+      searcher.start();
+      await().until(() -> !submitted.isEmpty());
+    }
+  }
+
+  @Test
+  void a_former_leader_neither_concludes_nor_asks() {
+    DataSearcher searcher = searcher(Duration.ZERO, () -> leading = Optional.empty());
+    searcher.search();
+    searcher.search();
+    assertThat(asked).hasValue(1);
+    assertThat(submitted).isEmpty();
+  }
+}
