@@ -63,7 +63,7 @@ record PolicySpecs(Dice dice) {
     return specs;
   }
 
-  private ServiceSpec service(String name, long replicas) {
+  ServiceSpec service(String name, long replicas) {
     UpdateConfig pace =
         UpdateConfig.DEFAULT
             .withOrder(dice.chance(0.6) ? "start-first" : "stop-first")
@@ -105,11 +105,11 @@ record PolicySpecs(Dice dice) {
     return needs.isEmpty() ? named : labelled(named, "depends-on", needs);
   }
 
-  private static ServiceSpec pinned(ServiceSpec spec, String volume) {
+  static ServiceSpec pinned(ServiceSpec spec, String volume) {
     return labelled(mounting(spec, volume), "volumes", "pinned");
   }
 
-  private static ServiceSpec mounting(ServiceSpec spec, String volume) {
+  static ServiceSpec mounting(ServiceSpec spec, String volume) {
     Mount mount =
         MountBuilder.builder()
             .type(Optional.of("volume"))

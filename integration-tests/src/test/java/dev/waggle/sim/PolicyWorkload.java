@@ -1,15 +1,11 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.cluster.LogMembers;
 import dev.waggle.manager.core.cluster.SettingsChange;
 import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
 import dev.waggle.manager.core.policy.MoveSupervisor;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.model.id.NodeId;
-import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;
@@ -33,10 +29,8 @@ import dev.waggle.sim.world.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
@@ -273,31 +267,41 @@ final class PolicyWorkload {
         () ->
             world.state().retainedSpecs().stream()
                 .noneMatch(spec -> spec.serviceName().equals(PolicySpecs.SHARDS)))) {
-      PinChecks.holders(world.state(), volume).forEach(node -> pin(node, volume, false));
-      pin(host.id(), volume, true);
-      checks.pins().copied(volume, host.id());
+      PinChecks.holders(world.state(), volume)
+          .forEach(node -> operator.label(node, PinChecks.PIN + volume, Optional.empty()));
+      host.volumes().fill(volume);
+      pin(host, volume);
     }
     deploy(specs.stream().filter(spec -> spec.nameOrEmpty().equals(PolicySpecs.SHARDS)).toList());
   }
 
-  private void pin(NodeId id, String volume, boolean here) {
-    operator.achieve(
-        volume + (here ? " comes to " : " leaves ") + id,
-        state -> PinChecks.holders(state, volume).contains(id) == here,
-        state -> {
-          Node node = state.nodes().get(id).orElseThrow();
-          Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
-          if (here) {
-            labels.put(PinChecks.PIN + volume, "here");
-          } else {
-            labels.remove(PinChecks.PIN + volume);
-          }
-          return NodeCommands.update(
-              node.key(),
-              node.version().index(),
-              node.spec().withLabels(labels),
-              () -> LogMembers.NONE);
-        });
+  private void pin(SimHost host, String volume) {
+    operator.label(host.id(), PinChecks.PIN + volume, Optional.of("here"));
+    checks.pins().copied(volume, host.id());
+  }
+
+  /** A removed node or a restore may leave copies without a pin. Only an operator can choose. */
+  private void chooseAmongCopies() {
+    world.hosts().stream()
+        .flatMap(host -> host.volumes().names().stream())
+        .distinct()
+        .toList()
+        .forEach(
+            volume -> {
+              List<SimHost> copies =
+                  world.hosts().stream().filter(host -> host.volumes().hasData(volume)).toList();
+              if (copies.size() > 1
+                  && world.state().tasks().stream()
+                      .filter(Invariants::wanted)
+                      .anyMatch(
+                          task ->
+                              task.status()
+                                  .err()
+                                  .orElse("")
+                                  .contains("each have volume " + volume))) {
+                pin(dice.oneOf(copies), volume);
+              }
+            });
   }
 
   /** After a good deploy in a sound swarm all runs, nothing waits, and moves come to an end. */
@@ -312,7 +316,12 @@ final class PolicyWorkload {
         write(spec, image, any -> PolicySpecs.withImage(spec, image));
       }
     }
-    until(SETTLES_WITHIN, () -> unrest().isEmpty());
+    until(
+        SETTLES_WITHIN,
+        () -> {
+          chooseAmongCopies();
+          return unrest().isEmpty();
+        });
     world.invariants().require(unrest().isEmpty(), () -> "no rest: " + unrest());
     world.requireEqualReplicas();
   }

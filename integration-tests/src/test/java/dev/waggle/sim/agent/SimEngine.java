@@ -5,6 +5,9 @@ import dev.waggle.agent.core.task.ContainerView.Phase;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
 import dev.waggle.agent.core.task.TaskAction;
+import dev.waggle.dispatch.data.DataGuard;
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
 import dev.waggle.sim.world.Bug;
@@ -88,6 +91,11 @@ public final class SimEngine {
   /** What it has, whether it answers or not. */
   public SimContainers containers() {
     return containers;
+  }
+
+  /** Empty while it does not answer. */
+  public Optional<DataReport> report(DataQuery query) {
+    return Optional.of(host.volumes().report(host.name(), query)).filter(any -> answers());
   }
 
   /** Begins an action; its end is told unless the process is gone by then. */
@@ -243,6 +251,11 @@ public final class SimEngine {
       return StepOutcome.temporary("the image is being removed");
     }
     images.pull(imageOf(local));
+    Optional<String> gone = host.volumes().gone(local.assigned());
+    if (gone.isPresent()) {
+      return StepOutcome.temporary("volume " + gone.get() + DataGuard.GONE);
+    }
+    host.volumes().prepared(local.assigned());
     Task task = local.assigned().task();
     return StepOutcome.done(
         containers.make(
@@ -277,6 +290,7 @@ public final class SimEngine {
     containers.is(id, running);
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " runs");
     world.invariants().started(host, id);
+    host.volumes().started(id);
     world.storage().started(host, task.assigned().task());
     if (imageOf(task).startsWith(CRASHING)) {
       world

@@ -314,8 +314,8 @@ public final class Invariants {
 
   /** A container starts. */
   public void started(SimHost host, TaskId id) {
-    starts.started(host, id);
     policies.forEach(check -> check.started(host, id));
+    starts.started(host, id);
   }
 
   /** The agent was told that its report is known. */

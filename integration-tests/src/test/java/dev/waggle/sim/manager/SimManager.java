@@ -59,6 +59,7 @@ public final class SimManager {
   private final ClusterClock clock;
   private final SimProbes probes;
   private final SimStreams streams;
+  private final SimSearches searches;
   private final OwnEntries own = new OwnEntries();
   private final Forgetful forgetful = new Forgetful();
   private final UnreadBeats unread = new UnreadBeats();
@@ -86,6 +87,7 @@ public final class SimManager {
     this.clock = new ClusterClock(() -> TimeUnit.MILLISECONDS.toNanos(host.millis()));
     this.probes = new SimProbes(world, host, this::probed);
     this.streams = new SimStreams(world, host, leader);
+    this.searches = new SimSearches(world, this);
   }
 
   private List<Decider> deciders() {
@@ -102,11 +104,13 @@ public final class SimManager {
     }
     inOrder.add(0, new PolicyMistakes(world));
     inOrder.add(new ScalingMistakes(world));
+    inOrder.add(new DataMistakes(world));
     return inOrder;
   }
 
   /** Takes its first turn; from then on it takes one when something happens, or is due. */
   public void start() {
+    searches.start();
     if (files.applied().appliedIndex() > 0) {
       install(files.applied().snapshot());
     }
@@ -173,6 +177,7 @@ public final class SimManager {
     }
     clock.notBefore(state.clusterMillis());
     leader.applied(world.has(Bug.NODE_CHANGES_OVERLOOKED) ? withoutNodes(applied) : applied);
+    searches.stateChanged();
     poke();
   }
 

@@ -69,6 +69,18 @@ public enum Bug {
   RESTORE_CATCHES_UP,
   /** A node that is Down loses its pins. */
   PINS_DROPPED_WHEN_DOWN,
+  /** A node that does not answer counts as one without the data. */
+  SILENCE_TAKEN_FOR_NO_DATA,
+  /** A task without the label is placed without regard to the pinned volume that it mounts. */
+  ONLY_LABELLED_TASKS_FOLLOW,
+  /** Each pinned service counts as one that allows the overlap. */
+  START_FIRST_OVERLAPS,
+  /** A task on pinned data starts when its predecessor is overdue, as any other does. */
+  WRITER_AWAITED_ONLY_A_WHILE,
+  /** An evicted task is deleted before its container has stopped. */
+  EVICTED_WRITER_REAPED,
+  /** A task of a removed slot or service is deleted before its container has stopped. */
+  REMOVED_WRITER_REAPED,
   /** A task without figures counts as idle. */
   MISSING_TAKEN_FOR_IDLE,
   /** A step up adds one task more, whatever the range. */

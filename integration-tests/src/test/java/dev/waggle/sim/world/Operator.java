@@ -9,6 +9,7 @@ import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.service.ServiceUpdate;
 import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
@@ -209,6 +210,24 @@ public final class Operator {
                 node(state, host).version().index(),
                 node(state, host).spec().withAvailability(wanted),
                 () -> LogMembers.NONE));
+  }
+
+  /** Sets or removes a label of the node. */
+  public void label(NodeId id, String key, Optional<String> value) {
+    achieve(
+        "label " + key + " of " + id + ": " + value.orElse("none"),
+        state ->
+            value.equals(state.nodes().get(id).map(node -> node.spec().labelsOrEmpty().get(key))),
+        state -> {
+          Node node = state.nodes().get(id).orElseThrow();
+          Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
+          labels.compute(key, (any, old) -> value.orElse(null));
+          return NodeCommands.update(
+              node.key(),
+              node.version().index(),
+              node.spec().withLabels(labels),
+              () -> LogMembers.NONE);
+        });
   }
 
   /** {@code node rm --force}. */

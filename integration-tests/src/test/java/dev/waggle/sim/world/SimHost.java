@@ -12,6 +12,7 @@ import dev.waggle.sim.agent.SimContainers;
 import dev.waggle.sim.agent.SimDisk;
 import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.agent.SimKernel;
+import dev.waggle.sim.agent.SimLocalVolumes;
 import dev.waggle.sim.lifecycle.SimHome;
 import dev.waggle.sim.lifecycle.SimNode;
 import dev.waggle.sim.lifecycle.SimRejoin;
@@ -43,6 +44,7 @@ public final class SimHost {
   private final SimDisk disk;
   private final SimClock clock;
   private final SimHome home = new SimHome();
+  private final SimLocalVolumes volumes = new SimLocalVolumes();
   private final SimRejoin rejoin;
   private final Listeners listeners;
   private Optional<SimNode> node = Optional.empty();
@@ -167,6 +169,10 @@ public final class SimHost {
   /** What its engine has. */
   public SimContainers containers() {
     return engine.containers();
+  }
+
+  public SimLocalVolumes volumes() {
+    return volumes;
   }
 
   public SimKernel kernel() {
@@ -364,6 +370,7 @@ public final class SimHost {
     killProcess();
     powered = false;
     containers().moveTo(another.containers());
+    volumes.moveTo(another.volumes);
   }
 
   public void pause(long millis) {
