@@ -13,6 +13,7 @@ import dev.waggle.model.stack.StackSpecs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Loads a stack. Each fault of its files is a note, never an exception. Files and variables come
@@ -40,13 +41,21 @@ public final class ComposeLoader {
    */
   public static Loaded load(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
-    return new ComposeLoader(dialect, request, sources).run(name);
+    return new ComposeLoader(dialect, request, sources).run(name, Set.of());
+  }
+
+  /**
+   * @param bound relative paths that are binds already: a file that tasks write becomes no config
+   */
+  public static Loaded load(
+      String name, Dialect dialect, StackSource request, Sources sources, Set<String> bound) {
+    return new ComposeLoader(dialect, request, sources).run(Optional.of(name), bound);
   }
 
   public static Rendered config(
       Optional<String> name, Dialect dialect, StackSource request, Sources sources) {
     ComposeLoader load = new ComposeLoader(dialect, request, sources);
-    Loaded loaded = load.run(name);
+    Loaded loaded = load.run(name, Set.of());
     return new Rendered(
         loaded,
         loaded.isRefused()
@@ -55,16 +64,17 @@ public final class ComposeLoader {
                 + YamlText.of(load.project.orElseThrow().root()));
   }
 
-  private Loaded run(Optional<String> name) {
+  private Loaded run(Optional<String> name, Set<String> bound) {
     var result =
         new Converted(
             new StackSpecs(List.of(), List.of(), List.of(), List.of()),
             List.of(),
             Map.of(),
+            List.of(),
             List.of());
     try {
       project = loader.load(name);
-      result = project.map(Converter::convert).orElse(result);
+      result = project.map(whole -> Converter.convert(whole, bound)).orElse(result);
       recording.refuseSentLinks();
     } catch (LoadException e) {
       e.addTo(notes);
@@ -76,6 +86,7 @@ public final class ComposeLoader {
         List.copyOf(recording.missing),
         loader.kept(recording.files, recording.variables, result.supplies()),
         result.places(),
-        result.mountedConfigs());
+        result.mountedConfigs(),
+        result.binds());
   }
 }

@@ -4,6 +4,7 @@ import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.stack.WrittenBind;
 import java.util.List;
 import java.util.Map;
 
@@ -21,7 +22,8 @@ public record Loaded(
     List<Input> missing,
     KeptSource kept,
     Map<String, Note> places,
-    List<String> mountedConfigs) {
+    List<String> mountedConfigs,
+    List<WrittenBind> binds) {
   public boolean isRefused() {
     return notes.stream().anyMatch(Note::isError);
   }

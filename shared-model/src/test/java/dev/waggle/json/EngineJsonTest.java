@@ -438,6 +438,7 @@ class EngineJsonTest {
             List.of(),
             Optional.empty(),
             Optional.empty(),
+            Optional.empty(),
             Optional.empty());
     Cluster cluster =
         API.fromJson(

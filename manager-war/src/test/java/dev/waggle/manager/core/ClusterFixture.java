@@ -59,6 +59,7 @@ public final class ClusterFixture implements Clusters.Part {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty())
             .withFormat(format));
   }

@@ -6,9 +6,11 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackSpecs;
 import dev.waggle.model.stack.Supply;
+import dev.waggle.model.stack.WrittenBind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -23,23 +25,26 @@ public final class Converter {
       StackSpecs specs,
       List<Supply> supplies,
       Map<String, Note> places,
-      List<String> mountedConfigs) {}
+      List<String> mountedConfigs,
+      List<WrittenBind> binds) {}
 
   private final Conversion stack;
   private final Networks networks;
   private final Payloads payloads;
   private final Dependencies dependencies;
+  private final Binds binds;
 
-  private Converter(Project project) {
+  private Converter(Project project, Set<String> bound) {
     stack = new Conversion(project);
     networks = new Networks(stack);
     payloads = new Payloads(stack);
     dependencies = new Dependencies(stack);
+    binds = new Binds(stack, bound);
   }
 
   /** Faults become notes of the project; only a limit throws. Its tree stays as it is. */
-  public static Converted convert(Project project) {
-    return new Converter(project).all();
+  public static Converted convert(Project project, Set<String> bound) {
+    return new Converter(project, bound).all();
   }
 
   private Converted all() {
@@ -61,7 +66,8 @@ public final class Converter {
         new StackSpecs(services, networks.used(), payloads.secrets(), payloads.configs()),
         payloads.supplies(),
         places,
-        payloads.mountedConfigs());
+        payloads.mountedConfigs(),
+        binds.all());
   }
 
   private Body service(String key, Value service) {
@@ -73,7 +79,7 @@ public final class Converter {
     Body container =
         new Containers(stack)
             .of(service)
-            .put("Mounts", new Mounts(stack, payloads, files).of(service))
+            .put("Mounts", new Mounts(stack, payloads, binds, stack.scoped(key), files).of(service))
             .put("Secrets", payloads.references("Secret", service, List.of()))
             .put("Configs", payloads.references("Config", service, files));
     return new Deployment(stack, service)

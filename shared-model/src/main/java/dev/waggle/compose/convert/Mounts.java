@@ -1,7 +1,8 @@
 package dev.waggle.compose.convert;
 
-import dev.waggle.compose.project.ProjectPaths;
 import dev.waggle.compose.tree.Node;
+import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.stack.WrittenBind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +12,10 @@ import java.util.stream.Stream;
 /**
  * The mounts of one service.
  *
+ * @param owner the service's name in the swarm
  * @param files gets a reference for each bind that becomes a config
  */
-record Mounts(Conversion stack, Payloads payloads, List<Body> files) {
+record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, List<Body> files) {
   private static final Map<String, String> RECURSION =
       Map.of(
           "disabled", "BindOptions.NonRecursive",
@@ -102,10 +104,12 @@ record Mounts(Conversion stack, Payloads payloads, List<Body> files) {
     Optional.ofNullable(RECURSION.get(mount.text("bind.recursive")))
         .ifPresent(field -> body.put(field, true));
     if (ProjectPaths.isAbsolute(mount.text("source"))) {
+      binds.add(owner, mount, Optional.empty());
       return Optional.of(body);
     }
     String path = ProjectPaths.resolve("", mount.text("source"));
-    boolean mayBeConfig = !stack.isDocker() && ProjectPaths.isInside(path);
+    boolean mayBeConfig =
+        !stack.isDocker() && ProjectPaths.isInside(path) && !binds.isWritten(path);
     if (mayBeConfig && payloads.mounted(path, mount).map(files::add).isPresent()) {
       return Optional.empty();
     }
@@ -124,11 +128,11 @@ record Mounts(Conversion stack, Payloads payloads, List<Body> files) {
     } else if (stack.isDocker()) {
       stack.warning(mount, "must exist on each node: --dialect compose sends or creates it");
     } else {
-      stack.warning(
-          mount, "each node has its own, and nothing is copied: use a named volume, or configs");
+      stack.warning(mount, WrittenBind.NOT_COPIED);
       body.put("BindOptions.CreateMountpoint", !mount.get("bind.create_host_path").is(false));
     }
     stack.spend(mount.node(), directory);
+    binds.add(owner, mount, Optional.of(path));
     return Optional.of(body.put("Source", ProjectPaths.resolve(directory, path)));
   }
 

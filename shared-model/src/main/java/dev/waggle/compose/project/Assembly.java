@@ -5,6 +5,7 @@ import dev.waggle.compose.tree.Budget;
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.ProjectPaths;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;

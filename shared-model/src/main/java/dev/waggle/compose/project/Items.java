@@ -3,6 +3,7 @@ package dev.waggle.compose.project;
 import dev.waggle.compose.tree.Budget;
 import dev.waggle.compose.tree.Node;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.ProjectPaths;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,17 +35,17 @@ final class Items {
           Optional.of(item -> docker ? field(item, "source") : file(item, "/run/secrets/"));
       case "configs" -> Optional.of(item -> docker ? field(item, "source") : file(item, "/"));
       case "aliases",
-          "cap_add",
-          "cap_drop",
-          "dns",
-          "dns_opt",
-          "dns_search",
-          "env_file",
-          "expose",
-          "extra_hosts",
-          "links",
-          "profiles",
-          "tmpfs" ->
+              "cap_add",
+              "cap_drop",
+              "dns",
+              "dns_opt",
+              "dns_search",
+              "env_file",
+              "expose",
+              "extra_hosts",
+              "links",
+              "profiles",
+              "tmpfs" ->
           docker ? Optional.empty() : Optional.of(item -> field(item, "path"));
       default -> Optional.empty();
     };

@@ -4,6 +4,7 @@ import dev.waggle.compose.tree.Node;
 import dev.waggle.compose.tree.Notes;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.ProjectPaths;
 import java.util.Optional;
 
 /**

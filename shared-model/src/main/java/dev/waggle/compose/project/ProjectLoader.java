@@ -10,6 +10,7 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Input;
 import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.StackName;
 import dev.waggle.model.stack.StackSource;
 import dev.waggle.model.stack.Supply;

@@ -8,6 +8,7 @@ import dev.waggle.compose.tree.Notes;
 import dev.waggle.compose.tree.YamlReader;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.ProjectPaths;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

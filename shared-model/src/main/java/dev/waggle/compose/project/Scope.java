@@ -2,6 +2,7 @@ package dev.waggle.compose.project;
 
 import dev.waggle.compose.tree.LoadException;
 import dev.waggle.compose.tree.Node;
+import dev.waggle.model.stack.ProjectPaths;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -7,6 +7,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.stack.RemovedStack;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -77,6 +78,7 @@ public record Cluster(
    * @param unlockHandover how far the newest unlock key is on its way to the operator
    * @param backedUpAt when the last backup was taken. An older leader drops it, which is harmless
    * @param restoration present if the swarm was restored from a backup
+   * @param removedStacks the newest first. An older leader drops them, and they count as new
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -95,7 +97,8 @@ public record Cluster(
       List<RemoteClient> clients,
       Optional<UnlockHandover> unlockHandover,
       Optional<Instant> backedUpAt,
-      Optional<Restoration> restoration)
+      Optional<Restoration> restoration,
+      Optional<List<RemovedStack>> removedStacks)
       implements ClusterBookkeepingBuilder.With {
     public Bookkeeping {
       removedNodes = Copies.of(removedNodes);

@@ -5,6 +5,7 @@ import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.Rollout;
 import dev.waggle.model.stack.StackContent;
+import dev.waggle.model.stack.StackMemory;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param check of the plan that made it, by which a repeated request is known
  * @param leftOver services that were no longer in the file: no rollout waits for them
  * @param bytes what it takes, with the secrets and configs that it brought
+ * @param memory empty from older versions
  */
 @RecordBuilder
 public record StackRevision(
@@ -28,7 +30,8 @@ public record StackRevision(
     StackContent content,
     List<String> leftOver,
     Optional<KeptSource> source,
-    long bytes)
+    long bytes,
+    Optional<StackMemory> memory)
     implements StoredObject, StackRevisionBuilder.With {
   public StackRevision {
     leftOver = List.copyOf(leftOver);

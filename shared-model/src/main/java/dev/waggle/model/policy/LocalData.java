@@ -55,6 +55,10 @@ public record LocalData(
     return new LocalData(name, name, Optional.empty(), "", true);
   }
 
+  public static LocalData path(String path) {
+    return new LocalData(PATH + nameOf(path), path, Optional.of(path), "", true);
+  }
+
   public static boolean isKeyOfPath(String key) {
     return PATH_KEY.matcher(key).matches();
   }

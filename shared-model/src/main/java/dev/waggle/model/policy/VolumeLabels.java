@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 /** Reads {@code dev.waggle.volumes} and the labels below it. */
 final class VolumeLabels {
   private final ServiceSpec spec;
-  private final Optional<Boolean> keepsAnonymous;
+  private final Optional<String> anonymous;
   private final List<String> binds;
   private final String word;
 
   VolumeLabels(ServiceSpec spec, LabelReader reader) {
     this.spec = spec;
-    keepsAnonymous = reader.read(Label.VOLUMES_ANONYMOUS, this::anonymous);
+    anonymous = reader.read(Label.VOLUMES_ANONYMOUS, this::anonymous);
     binds =
         reader
             .read(Label.VOLUMES_BINDS, VolumeLabels::targets)
@@ -32,14 +32,19 @@ final class VolumeLabels {
             new VolumeRules(
                 word.equals(VolumeRules.OVERLAP),
                 word.equals(VolumeRules.PER_NODE),
-                keepsAnonymous,
+                keepsAnonymous(),
+                anonymous.equals(Optional.of(VolumeRules.SHARED)),
                 pinned() ? binds : List.of()))
         .filter(rules -> !rules.equals(VolumeRules.NONE));
   }
 
-  private boolean anonymous(String value) {
+  private Optional<Boolean> keepsAnonymous() {
+    return anonymous.map(said -> !said.equals(VolumeRules.RENEW));
+  }
+
+  private String anonymous(String value) {
     BadValue.unless(spec.isReplicated(), ServiceLabels.needsMode(spec, "replicated"));
-    return LabelReader.oneOf(value, VolumeRules.KEEP, "renew").equals(VolumeRules.KEEP);
+    return LabelReader.oneOf(value, VolumeRules.KEEP, VolumeRules.SHARED, VolumeRules.RENEW);
   }
 
   private static List<String> targets(String value) {
@@ -72,7 +77,7 @@ final class VolumeLabels {
       // The overlap may be meant for the image's volumes, which only a node knows.
       LocalVolumes.check(
           spec,
-          !binds.isEmpty() || keepsAnonymous.orElse(false) || said.equals(VolumeRules.OVERLAP));
+          !binds.isEmpty() || keepsAnonymous().orElse(false) || said.equals(VolumeRules.OVERLAP));
     }
     return said;
   }

@@ -10,15 +10,23 @@ import java.util.Optional;
  * @param overlap whether {@code start-first} may run two tasks of a slot on pinned data
  * @param perNode whether each node's copy is as good as any other
  * @param keepsAnonymous whether a slot hands its anonymous volumes on; empty if no label says so
+ * @param sharesAnonymous whether all nodes see those volumes, so that they need no pin
  * @param binds the targets of the binds that are pinned
  */
 public record VolumeRules(
-    boolean overlap, boolean perNode, Optional<Boolean> keepsAnonymous, List<String> binds) {
-  public static final VolumeRules NONE = new VolumeRules(false, false, Optional.empty(), List.of());
+    boolean overlap,
+    boolean perNode,
+    Optional<Boolean> keepsAnonymous,
+    boolean sharesAnonymous,
+    List<String> binds) {
+  public static final VolumeRules NONE =
+      new VolumeRules(false, false, Optional.empty(), false, List.of());
   public static final String PINNED = "pinned";
   public static final String OVERLAP = "pinned-overlap";
   public static final String PER_NODE = "per-node";
   public static final String KEEP = "keep";
+  public static final String SHARED = "shared";
+  static final String RENEW = "renew";
   static final String ALL_BINDS = "all";
 
   public VolumeRules {

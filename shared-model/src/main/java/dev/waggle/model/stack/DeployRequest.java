@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param keep files and variables to take from the newest revision, unless they are sent
  * @param dialect by default that of the stack
  * @param check of the plan that the caller has seen
+ * @param rules of {@link StackMemory}; by default those of the stack
  */
 @RecordBuilder
 public record DeployRequest(
@@ -28,7 +29,8 @@ public record DeployRequest(
     boolean strict,
     Optional<ResolveImage> resolveImage,
     Optional<String> check,
-    String message)
+    String message,
+    Optional<Integer> rules)
     implements DeployRequestBuilder.With {
   /** When the registry is asked for a digest; by default always. */
   public enum ResolveImage {
@@ -56,7 +58,8 @@ public record DeployRequest(
         false,
         Optional.empty(),
         Optional.empty(),
-        "");
+        "",
+        Optional.empty());
   }
 
   public StackSource source() {

@@ -25,6 +25,15 @@ public record Note(Level level, String file, int line, String key, String text) 
     return new Note(Level.WARNING, "", 0, "", text);
   }
 
+  public static Note info(String text) {
+    return new Note(Level.INFO, "", 0, "", text);
+  }
+
+  /** Another note about the same place. */
+  public Note saying(Level other, String words) {
+    return new Note(other, file, line, key, words);
+  }
+
   public boolean isError() {
     return level == Level.ERROR;
   }

@@ -22,7 +22,8 @@ public record StackPlan(
     String check,
     List<Change> changes,
     int unchanged,
-    List<Note> notes)
+    List<Note> notes,
+    List<DataLine> data)
     implements StackPlanBuilder.With {
   /** What happens to an object or a field. */
   public enum Action {
@@ -43,6 +44,14 @@ public record StackPlan(
    * @param type {@code network}, {@code secret}, {@code config} or {@code service}
    */
   public record Change(String type, String name, Action action, List<Field> fields) {}
+
+  /**
+   * What becomes of a volume or a bound path.
+   *
+   * @param node the name of the one to which it is pinned
+   * @param services those of the stack that mount it
+   */
+  public record DataLine(String name, Optional<String> node, List<String> services, String text) {}
 
   /** Such as {@code Image} or {@code Env.DB_HOST}. It has neither value if they are hidden. */
   public record Field(String name, Action action, Optional<String> from, Optional<String> to) {}

@@ -10,6 +10,7 @@ enum Option {
   DIALECT("config plan deploy", "compose|docker"),
   STRICT("config plan deploy", Option.FLAG),
   FORMAT("config plan history", "text|yaml|json"),
+  RULES("plan deploy", "1|2"),
   PRUNE("plan deploy", Option.FLAG),
   RESOLVE_IMAGE("plan deploy", "always|changed|never"),
   EXIT_CODE("plan", Option.FLAG),

@@ -61,8 +61,8 @@ record PlanAnswer(StackPlan stack, Forecast forecast) {
                     stack.dialect() == Dialect.DOCKER ? ", in dialect docker" : "",
                     hasChanges() ? "" : " no changes."));
     rows(stack.changes()).forEach(page::row);
-
     if (hasChanges()) {
+      page.section("Data", stack.data().stream().map(line -> line.name() + ": " + line.text()));
       page.section(
           "Tasks",
           forecast.services().stream()

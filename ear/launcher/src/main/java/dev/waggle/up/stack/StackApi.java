@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.node.HttpAnswer;
@@ -73,6 +75,18 @@ final class StackApi {
     return answer.status() == 404 && error.isExplained() && !error.isUnknownRoute()
         ? Optional.empty()
         : Optional.of(EngineJson.api().fromJson(body(answer), StackStatus.class));
+  }
+
+  /** A stack that was removed keeps its dialect, unless the manager is of an older version. */
+  Dialect dialect(String stack) throws Failure {
+    Optional<StackStatus> status = status(stack);
+    if (status.isPresent()) {
+      return status.get().dialect();
+    }
+    HttpAnswer answer = read("GET", stack, "defaults", "");
+    return answer.status() == 404
+        ? Dialect.COMPOSE
+        : EngineJson.api().fromJson(body(answer), StackDefaults.class).dialect();
   }
 
   String get(String stack, String route) throws Failure {

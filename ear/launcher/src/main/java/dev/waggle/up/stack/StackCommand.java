@@ -154,8 +154,7 @@ public final class StackCommand {
 
   private int planOrDeploy(Project project) throws Failure {
     String stack = line.name().isPresent() ? line.name().get() : nameOf(project);
-    Dialect dialect =
-        askedDialect().orElse(api.status(stack).map(StackStatus::dialect).orElse(Dialect.COMPOSE));
+    Dialect dialect = askedDialect().orElse(api.dialect(stack));
     Loaded loaded = project.load(Optional.of(stack), dialect);
     if (loaded.isRefused()) {
       report(loaded); // otherwise the plan has these notes
@@ -164,6 +163,7 @@ public final class StackCommand {
     DeployRequest request =
         DeployRequest.of(project.touched())
             .withDialect(Optional.of(dialect))
+            .withRules(line.value(Option.RULES).map(Integer::valueOf))
             .withPrune(line.has(Option.PRUNE))
             .withStrict(line.has(Option.STRICT))
             .withMessage(line.value(Option.MESSAGE).orElse(""))

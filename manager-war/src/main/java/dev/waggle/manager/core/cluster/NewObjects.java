@@ -60,6 +60,7 @@ final class NewObjects {
         List.of(),
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.data;
 
+import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.manager.core.slot.DataClaims;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.NodeStanding;
@@ -13,6 +14,7 @@ import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.UpdateOrder;
+import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -102,12 +104,21 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .findFirst();
   }
 
+  /** Whether its node does not start it, because its data is gone or in Compose's hands. */
+  public static boolean isHeldByNode(Task task) {
+    return task.state().isBefore(TaskState.RUNNING)
+        && task.status()
+            .err()
+            .filter(err -> err.contains(DataGuard.GONE) || err.contains("docker compose"))
+            .isPresent();
+  }
+
   private Optional<String> trouble(Task task) {
     Node own = VolumePins.boundTo(state, task).orElse(null);
     if (own != null) {
       return task.status()
           .err()
-          .filter(err -> err.contains(" is gone from this node"))
+          .filter(any -> isHeldByNode(task))
           .map(err -> "on " + own.displayName() + ": " + err)
           .or(
               () ->

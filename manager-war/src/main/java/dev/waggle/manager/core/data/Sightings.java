@@ -25,13 +25,15 @@ import java.util.function.Predicate;
  * @param empty those that have it without content
  * @param silent why nothing is known of a node, with its name
  * @param shared whether it is no node's own: all see the same storage, or it is a socket or device
+ * @param isNowhere whether every node has said that it lacks it
  */
 public record Sightings(
     LocalData data,
     Map<NodeId, String> filled,
     Set<NodeId> empty,
     Map<NodeId, String> silent,
-    boolean shared) {
+    boolean shared,
+    boolean isNowhere) {
   private static final String NETWORK = "network";
 
   /**
@@ -64,7 +66,12 @@ public record Sightings(
         counted.add(seen);
       }
     }
-    return new Sightings(data, filled, empty, silent, isShared(counted));
+    boolean nowhere =
+        filled.isEmpty()
+            && empty.isEmpty()
+            && silent.isEmpty()
+            && counted.stream().allMatch(one -> one.content() == Content.MISSING);
+    return new Sightings(data, filled, empty, silent, isShared(counted), nowhere);
   }
 
   public static Sightings of(ClusterState state, Inventory inventory, LocalData data) {
@@ -89,7 +96,7 @@ public record Sightings(
   /** One of the nodes may be the server of a network file system. */
   private static boolean isShared(List<HostPath> seen) {
     return seen.stream().anyMatch(one -> one.content() == Content.SPECIAL)
-        || (seen.size() > 1
+        || ((seen.size() > 1 || seen.stream().anyMatch(HostPath::network))
             && seen.stream().map(one -> one.content() + one.anchor()).distinct().count() == 1
             && seen.stream()
                     .filter(one -> !one.network())
@@ -114,10 +121,5 @@ public record Sightings(
 
   public boolean isOn(NodeId node) {
     return filled.containsKey(node) || empty.contains(node);
-  }
-
-  /** Whether every node has said that it lacks it. */
-  public boolean isNowhere() {
-    return filled.isEmpty() && empty.isEmpty() && silent.isEmpty() && !shared;
   }
 }

@@ -64,6 +64,7 @@ public record TaskData(ClusterState state, Task task) {
     Policies policies = policies();
     boolean pinsKept =
         keepsAnonymous(policies, false)
+            && !policies.volumeRules().sharesAnonymous()
             && (policies.pinned() || service().map(VolumePins::follows).orElse(true));
     return Stream.concat(
             policies.pinned()

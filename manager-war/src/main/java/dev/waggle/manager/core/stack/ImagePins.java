@@ -1,5 +1,7 @@
 package dev.waggle.manager.core.stack;
 
+import static dev.waggle.manager.core.stack.Specs.image;
+
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.update.RegistryLogin;
 import dev.waggle.model.meta.Words;
@@ -118,10 +120,6 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
         .service(spec.nameOrEmpty())
         .map(Service::spec)
         .filter(runs -> (image(runs) + "@").startsWith(image(spec) + "@"));
-  }
-
-  private static String image(ServiceSpec spec) {
-    return spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
   }
 
   private static ServiceSpec with(ServiceSpec spec, String image, List<Platform> platforms) {

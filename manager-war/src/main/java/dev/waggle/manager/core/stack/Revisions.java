@@ -54,7 +54,8 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
                     .withMessage(message))
             .withCheck(check)
             .withLeftOver(written.leftOver())
-            .withSource(wanted.source()),
+            .withSource(wanted.source())
+            .withMemory(Optional.of(wanted.memory())),
         Math.max(0, draft.state().payloadBytes() - before.state().payloadBytes()));
     trim();
     return number;
@@ -68,6 +69,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
 
   private boolean says(StackRevision newest, Wanted wanted, StackWriter.Written written) {
     return newest.summary().dialect() == wanted.dialect()
+        && before.memory().rules() == wanted.memory().rules()
         && newest.leftOver().equals(written.leftOver())
         && Drift.of(before, newest).isEmpty();
   }
@@ -102,7 +104,8 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         content,
         List.of(),
         Optional.empty(),
-        0);
+        0,
+        Optional.of(before.memory()));
   }
 
   private void put(StackRevision revision, long payloadBytes) {

@@ -52,14 +52,7 @@ final class RollbackTarget {
                                 + stack.name()
                                 + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\"")));
     List<Note> notes =
-        new ArrayList<>(
-            List.of(
-                new Note(
-                    Note.Level.INFO,
-                    "",
-                    0,
-                    "",
-                    "data in volumes is not restored, and no job runs")));
+        new ArrayList<>(List.of(Note.info("data in volumes is not restored, and no job runs")));
     if (!target.hasConverged()) {
       notes.add(Note.warning("revision " + target.number() + " did not converge"));
     }
@@ -96,7 +89,9 @@ final class RollbackTarget {
         target.source(),
         Map.of(),
         notes,
-        Optional.of(target));
+        Optional.of(target),
+        BindSources.after(stack.memory(), BindSources.memoryOf(target)),
+        DataSurvey.NONE);
   }
 
   /** Whether the last change, which a rollback undoes, was another client's. */

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.stack;
 
+import dev.waggle.manager.core.data.DataAdvice;
 import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.orchestrator.JobProgress;
 import dev.waggle.manager.core.orchestrator.TaskDirt;
@@ -298,13 +299,12 @@ record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
     return state.tasksOf(service.id()).stream().filter(this::hasFailed).max(BY_AGE);
   }
 
-  /**
-   * The scheduler's words for the first task without a node, or the failure that is being retried.
-   */
+  /** Why the first task has no node or no data, or the failure that is being retried. */
   private Optional<String> waiting(Collection<List<Task>> slots) {
     List<Task> tasks = slots.stream().filter(slot -> !isReady(slot)).flatMap(List::stream).toList();
     return tasks.stream()
-        .filter(task -> task.state().isBefore(TaskState.ASSIGNED) && DesiredState.isWanted(task))
+        .filter(task -> task.state().isBefore(TaskState.ASSIGNED) || DataAdvice.isHeldByNode(task))
+        .filter(DesiredState::isWanted)
         .flatMap(
             task ->
                 task

@@ -1,13 +1,16 @@
 package dev.waggle.manager.core.stack;
 
+import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.payload.PayloadReferences;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Table;
+import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
@@ -18,7 +21,9 @@ import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.RemovedStack;
 import dev.waggle.model.stack.StackContent;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackName;
 import java.util.Comparator;
 import java.util.List;
@@ -87,11 +92,42 @@ public record Stack(ClusterState state, String name) {
                             .formatted(name, number, name))));
   }
 
-  /** A stack without revisions is new, or {@code docker stack deploy} has made it. */
+  /**
+   * A stack without revisions is new or was removed, or {@code docker stack deploy} has made it.
+   */
   public Dialect dialect() {
     return newest()
         .map(revision -> revision.summary().dialect())
+        .or(() -> removed().map(RemovedStack::dialect))
         .orElse(state.hasStack(name) ? Dialect.DOCKER : Dialect.COMPOSE);
+  }
+
+  private Optional<RemovedStack> removed() {
+    return state.hasStack(name) ? Optional.empty() : RemovedStacks.named(state, name);
+  }
+
+  public StackMemory memory() {
+    return newest()
+        .map(BindSources::memoryOf)
+        .or(() -> removed().map(RemovedStack::memory))
+        .orElse(StackMemory.NONE);
+  }
+
+  /** Those of a deploy in that dialect that asks for none. */
+  public int rules(Dialect dialect) {
+    boolean isNew = !state.hasStack(name) && removed().isEmpty();
+    // The only manager runs this code, though it may not have reported its version yet.
+    boolean possible =
+        Features.isAvailable(state, Feature.LOCAL_DATA)
+            || state.nodes().stream().filter(Node::mayLead).count() == 1;
+    return isNew && possible && dialect == Dialect.COMPOSE
+        ? StackMemory.DATA_STAYS
+        : memory().rules();
+  }
+
+  /** A service's name as its file has it. */
+  String shortName(String service) {
+    return service.startsWith(name + "_") ? service.substring(name.length() + 1) : service;
   }
 
   /** What runs. */

@@ -199,7 +199,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
                 check,
                 written.changes(),
                 written.unchanged(),
-                written.notes())));
+                written.notes(),
+                written.data())));
   }
 
   private Optional<Rejection> tooLarge(ClusterState before, Draft draft) {

@@ -11,6 +11,7 @@ import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Field;
 import java.util.List;
@@ -22,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields in which two specs of a service differ, however they are spelled. Entries of lists are
@@ -148,11 +150,24 @@ final class StackFields {
             .filter(key -> !Objects.equals(was.get(key), is.get(key)))
             .map(
                 key ->
-                    hidden(
+                    new Field(
                         whole.name() + "." + shown(whole, key),
-                        action(was.containsKey(key), is.containsKey(key))))
+                        action(was.containsKey(key), is.containsKey(key)),
+                        source(was.get(key), is.get(key)),
+                        source(is.get(key), was.get(key))))
             .toList();
     return changed.isEmpty() ? Stream.of(whole) : changed.stream();
+  }
+
+  /** A mount with another source has other data, so the plan shows both. */
+  private static Optional<String> source(@Nullable Object entry, @Nullable Object other) {
+    return source(entry).filter(own -> source(other).filter(its -> !its.equals(own)).isPresent());
+  }
+
+  private static Optional<String> source(@Nullable Object entry) {
+    return entry instanceof List<?> all && all.get(0) instanceof Mount mount
+        ? mount.source().map(Printable::line)
+        : Optional.empty();
   }
 
   private static String shown(Field whole, String key) {

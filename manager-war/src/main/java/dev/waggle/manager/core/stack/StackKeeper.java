@@ -29,6 +29,7 @@ public final class StackKeeper implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
+    RemovedStacks.addDockers(draft);
     if (draft.state().stackRevisions().isEmpty()) {
       dueMillis.clear();
       return;
@@ -36,7 +37,8 @@ public final class StackKeeper implements Decider {
     long now = context.clusterMillis();
     for (String name : touched(draft)) {
       List<StackRevision> revisions = draft.state().revisionsOf(name);
-      if (!draft.state().hasStack(name)) {
+      if (!draft.state().hasStack(name) && !revisions.isEmpty()) {
+        RemovedStacks.add(draft, new Stack(draft.state(), name));
         revisions.forEach(draft::remove);
       } else if (!revisions.isEmpty() && !revisions.get(0).hasConverged()) {
         long tasks =

@@ -14,10 +14,12 @@ import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackPlan.Action;
 import dev.waggle.model.stack.StackPlan.Change;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -34,7 +36,12 @@ record StackWriter(
   /**
    * @param leftOver services that are no longer in the file, and stay
    */
-  record Written(List<Change> changes, int unchanged, List<Note> notes, List<String> leftOver) {}
+  record Written(
+      List<Change> changes,
+      int unchanged,
+      List<Note> notes,
+      List<String> leftOver,
+      List<StackPlan.DataLine> data) {}
 
   static Written write(Draft draft, DecisionContext context, Stack before, Wanted wanted) {
     StackWriter writer =
@@ -44,13 +51,20 @@ record StackWriter(
     wanted.payloads().forEach(writer::payload);
     ServicesWriter services =
         new ServicesWriter(draft, context, before, wanted, writer.changes, writer.notes);
+    DataWriter data = new DataWriter(draft, context, before, wanted);
+    data.prepare();
     List<String> leftOver = services.prune();
     int unchanged = services.writeAll();
+    Map<String, String> obstacles = data.pin(writer.changes);
+    DataLines lines =
+        new DataLines(before, new Stack(draft.state(), before.name()), wanted, obstacles);
+    writer.notes.addAll(lines.notes());
     return new Written(
         writer.changes,
         unchanged,
         writer.notes,
-        wanted.target().map(StackRevision::leftOver).orElse(leftOver));
+        wanted.target().map(StackRevision::leftOver).orElse(leftOver),
+        lines.lines());
   }
 
   private void network(NetworkSpec spec) {

@@ -10,6 +10,8 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.KeptSource;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackMemory;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,7 @@ import java.util.function.Supplier;
  * @param places where the file defines each service
  * @param target the revision that a rollback returns to
  */
+@RecordBuilder
 public record Wanted(
     List<ServiceSpec> services,
     List<NetworkSpec> networks,
@@ -32,7 +35,10 @@ public record Wanted(
     Optional<KeptSource> source,
     Map<String, Note> places,
     List<Note> notes,
-    Optional<StackRevision> target) {
+    Optional<StackRevision> target,
+    StackMemory memory,
+    DataSurvey survey)
+    implements WantedBuilder.With {
   @Override
   public String toString() {
     return "Wanted" + services.stream().map(ServiceSpec::nameOrEmpty).toList();

@@ -319,7 +319,7 @@ public final class PolicyWorld {
             .command(name));
   }
 
-  void rollBack(String name) {
+  public void rollBack(String name) {
     submit(new ServiceRollback(Optional.empty(), true).command(name));
   }
 
@@ -331,7 +331,7 @@ public final class PolicyWorld {
     change(draft -> draft.put(node(name).withStatus(node(name).status().withState(now))));
   }
 
-  void label(String name, Map<String, String> labels) {
+  public void label(String name, Map<String, String> labels) {
     submit(
         NodeCommands.update(
             name,
@@ -340,11 +340,11 @@ public final class PolicyWorld {
             () -> new LogMembers(List.of(), Set.of())));
   }
 
-  void rebalanceAll() {
+  public void rebalanceAll() {
     submit(EngineJson.api().fromJson("{\"Rebalance\":true}", SettingsChange.class).command());
   }
 
-  Node node(String name) {
+  public Node node(String name) {
     return state.nodes().get(nodeId(name)).orElseThrow();
   }
 
@@ -370,7 +370,7 @@ public final class PolicyWorld {
         .toList();
   }
 
-  List<String> nodesOf(String name) {
+  public List<String> nodesOf(String name) {
     return running(name).stream()
         .map(task -> OpenMove.name(state, task.nodeId()))
         .sorted()
@@ -378,7 +378,7 @@ public final class PolicyWorld {
   }
 
   /** What its tasks without a node say. */
-  List<String> waits(String name) {
+  public List<String> waits(String name) {
     return tasks(name).stream()
         .filter(task -> task.state() == TaskState.PENDING)
         .map(task -> task.status().err().orElse(""))
@@ -392,12 +392,12 @@ public final class PolicyWorld {
         .toList();
   }
 
-  List<String> warnings() {
+  public List<String> warnings() {
     return PolicyWarnings.of(state, now().wallClock());
   }
 
   /** The summaries and facts of its policies. */
-  List<String> explain(String name) {
+  public List<String> explain(String name) {
     return PolicyReport.of(state, stored(name), this::answers).stream()
         .flatMap(
             report ->

@@ -10,6 +10,7 @@ import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.cluster.SecretDrivers;
+import dev.waggle.manager.core.data.Disks;
 import dev.waggle.manager.core.policy.PolicyWorld;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.Secret;
@@ -66,6 +67,8 @@ final class Shop {
 
   final PolicyWorld world = new PolicyWorld();
   final Registry registry = new Registry();
+  final Disks disks = new Disks();
+  Optional<Integer> rules = Optional.empty();
   final Map<String, String> files =
       new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
 
@@ -128,7 +131,7 @@ final class Shop {
   DeployRequest request(String yaml) {
     Map<String, Payload> sent = new TreeMap<>(Map.of("compose.yaml", bytes(yaml)));
     files.forEach((path, text) -> sent.put(path, bytes(text)));
-    return DeployRequest.of(KeptSource.NONE.source().withFiles(sent));
+    return DeployRequest.of(KeptSource.NONE.source().withFiles(sent)).withRules(rules);
   }
 
   static Payload bytes(String text) {
@@ -138,7 +141,7 @@ final class Shop {
   StackCommand command(String name, DeployRequest request) {
     StackFiles loaded = StackFiles.load(new Stack(world.state(), name), request);
     assertThat(loaded.refusal()).isEmpty();
-    return loaded.command(registry);
+    return loaded.command(registry, disks);
   }
 
   StackPlan plan(String yaml) {

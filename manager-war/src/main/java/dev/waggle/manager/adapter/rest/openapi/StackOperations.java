@@ -7,6 +7,7 @@ import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
 
@@ -52,6 +53,11 @@ final class StackOperations {
             "stackStatus",
             "Says how far the rollout is, and what others have changed since.")
         .answers(StackStatus.class);
+    api.get(
+            STACK + "defaults",
+            "stackDefaults",
+            "Says which dialect and rules a deploy takes, also for a new or removed stack.")
+        .answers(StackDefaults.class);
     api.get(STACK + "revisions", "listStackRevisions", "Lists the revisions, newest first.")
         .lists(RevisionSummary.class);
     api.get(

@@ -9,13 +9,18 @@ import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.cluster.HostEngine;
 import dev.waggle.manager.core.cluster.Rehearsals;
+import dev.waggle.manager.core.data.NodeDisks;
+import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.payload.PayloadReferences;
+import dev.waggle.manager.core.stack.DataSurvey;
 import dev.waggle.manager.core.stack.ImagePins;
 import dev.waggle.manager.core.stack.KeptInputs;
 import dev.waggle.manager.core.stack.Stack;
 import dev.waggle.manager.core.stack.StackCommand;
+import dev.waggle.manager.core.stack.StackData;
 import dev.waggle.manager.core.stack.Wanted;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.PayloadSpec;
@@ -23,6 +28,7 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackMemory;
 import dev.waggle.model.stack.StackSpecs;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,10 +50,11 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
         stack,
         request.withDialect(Optional.of(dialect)),
         ComposeLoader.load(
-            Optional.of(stack.name()),
+            stack.name(),
             dialect,
             all.source(),
-            Sources.of(all.source(), all.secrets())));
+            Sources.of(all.source(), all.secrets()),
+            stack.memory().directories().keySet()));
   }
 
   /** The body of the 400, if the files are refused. */
@@ -64,8 +71,13 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
                         "message", first.located(), "Notes", notes, "Missing", loaded.missing())));
   }
 
-  /** Asks the registries first, which may take seconds. */
-  public StackCommand command(HostEngine engine) {
+  /** Asks the registries and the nodes first, which may take seconds. */
+  public StackCommand command(HostEngine engine, NodeDisks disks) {
+    Dialect dialect = request.dialect().orElseThrow();
+    int rules = request.rules().orElseGet(() -> stack.rules(dialect));
+    if (rules != StackMemory.AS_WRITTEN && rules != StackMemory.DATA_STAYS) {
+      throw new RejectedException(Rejection.badParameter("Rules must be 1 or 2"));
+    }
     StackSpecs specs = loaded.specs();
     specs.secrets().stream()
         .flatMap(secret -> secret.driverName().stream())
@@ -89,6 +101,13 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
                             notes.add(
                                 Note.warning(
                                     "network " + network.name().orElse("") + ": " + text))));
+    if (!stack.state().hasStack(stack.name())
+        && stack.dialect() == Dialect.DOCKER
+        && dialect != Dialect.DOCKER) {
+      notes.add(
+          Note.info(
+              "the stack had the dialect docker before it was removed, which may read passwords in env files otherwise: --dialect docker keeps that"));
+    }
     Rehearsals.notice(stack.state()).map(Note::warning).ifPresent(notes::add);
     Wanted wanted =
         new Wanted(
@@ -96,14 +115,16 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
             specs.networks().stream().map(NetworkForms::spec).toList(),
             Stream.<PayloadSpec>concat(specs.secrets().stream(), specs.configs().stream()).toList(),
             request.prune(),
-            request.dialect().orElseThrow(),
+            dialect,
             Optional.of(loaded.kept()),
             loaded.places(),
             notes,
-            Optional.empty());
+            Optional.empty(),
+            StackMemory.NONE.withRules(rules),
+            DataSurvey.NONE);
     return StackCommand.deploy(
         stack.name(),
-        wanted,
+        new StackData(stack, loaded.binds(), disks).applyTo(wanted),
         new StackCommand.Options(request.check(), request.message(), request.strict()),
         new LogCodec());
   }
@@ -115,7 +136,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
             ServiceWarnings.of(spec, spec).stream(),
             stack.state().serviceNamed(spec.nameOrEmpty()).stream()
                 .flatMap(runs -> ServiceWarnings.ofVolumes(runs.spec(), spec).stream()))
-        .map(text -> new Note(Note.Level.WARNING, place.file(), place.line(), place.key(), text))
+        .map(text -> place.saying(Note.Level.WARNING, text))
         .toList();
   }
 

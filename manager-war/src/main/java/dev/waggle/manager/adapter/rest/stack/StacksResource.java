@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.data.NodeDisks;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.manager.core.decision.RejectedException;
@@ -19,6 +20,7 @@ import dev.waggle.model.stack.DeployRequest;
 import dev.waggle.model.stack.RevisionSummary;
 import dev.waggle.model.stack.RevisionText;
 import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackStatus;
@@ -46,6 +48,7 @@ public class StacksResource {
   private final Proposals proposals;
   private final Forecaster forecaster;
   private final HostEngine engine;
+  private final NodeDisks disks;
 
   /** A file at the limits takes tens of megabytes while it is loaded. */
   private final WorkLimiter loads = new WorkLimiter(1, 8, Duration.ofSeconds(30));
@@ -54,10 +57,12 @@ public class StacksResource {
   private final WorkLimiter deploys = new WorkLimiter(4, 4, Duration.ofSeconds(30));
 
   @Inject
-  public StacksResource(Proposals proposals, Forecaster forecaster, HostEngine engine) {
+  public StacksResource(
+      Proposals proposals, Forecaster forecaster, HostEngine engine, NodeDisks disks) {
     this.proposals = proposals;
     this.forecaster = forecaster;
     this.engine = engine;
+    this.disks = disks;
   }
 
   @POST
@@ -103,6 +108,13 @@ public class StacksResource {
   }
 
   @GET
+  @Path("defaults")
+  public StackDefaults defaults(@PathParam("stack") String name) {
+    Stack stack = Stack.named(proposals.read(), name).orThrow();
+    return new StackDefaults(stack.dialect(), stack.rules(stack.dialect()));
+  }
+
+  @GET
   @Path("revisions")
   public List<RevisionSummary> revisions(@PathParam("stack") String name) {
     return StackReport.history(existing(name));
@@ -139,7 +151,7 @@ public class StacksResource {
           return files
               .refusal()
               .map(refusal -> Response.status(400).entity(refusal))
-              .orElseGet(() -> Response.ok(use.apply(files.command(engine))))
+              .orElseGet(() -> Response.ok(use.apply(files.command(engine, disks))))
               .build();
         },
         StacksResource::busy);

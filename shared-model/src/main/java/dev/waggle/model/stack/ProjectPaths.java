@@ -1,4 +1,4 @@
-package dev.waggle.compose.project;
+package dev.waggle.model.stack;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,7 +36,20 @@ public final class ProjectPaths {
     return joined.isEmpty() ? "." : joined;
   }
 
-  static String parent(String file) {
+  public static String parent(String file) {
     return resolve(file, "..");
+  }
+
+  /** The way from one absolute path to another. */
+  public static String relative(String directory, String path) {
+    StringBuilder up = new StringBuilder();
+    String base = resolve("/", directory);
+    while (base.lastIndexOf('/') >= 0
+        && !base.equals("/")
+        && !(path + "/").startsWith(base + "/")) {
+      up.append("../");
+      base = parent(base);
+    }
+    return resolve("", "./" + up + (path.startsWith(base) ? path.substring(base.length()) : path));
   }
 }

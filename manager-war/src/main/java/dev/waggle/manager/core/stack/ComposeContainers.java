@@ -1,0 +1,162 @@
+package dev.waggle.manager.core.stack;
+
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.dispatch.data.DataReport.DataUser;
+import dev.waggle.dispatch.data.DataReport.UsedMount;
+import dev.waggle.manager.core.data.Locator;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.slot.VolumePins;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountBuilder;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What Docker Compose has left of a project that moves into the swarm. */
+record ComposeContainers(Stack stack, DataSurvey survey) {
+  /**
+   * The spec with the anonymous volumes of its container under Compose, mounted by their names.
+   *
+   * @param adopted by {@code SERVICE:TARGET}; those that are found now are added
+   */
+  ServiceSpec adopt(ServiceSpec spec, Map<String, String> adopted) {
+    String prefix = spec.nameOrEmpty() + ":";
+    if (stack.service(spec.nameOrEmpty()).isEmpty()) {
+      adopted
+          .entrySet()
+          .removeIf(
+              old ->
+                  old.getKey().startsWith(prefix)
+                      && survey.of(stack.state(), LocalData.volume(old.getValue())).isNowhere());
+      if (VolumePins.isSingle(spec)
+          && survey.keptBy(spec.nameOrEmpty(), 1).isEmpty()
+          && adopted.keySet().stream().noneMatch(key -> key.startsWith(prefix))) {
+        anonymousOf(spec).forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
+      }
+    }
+    ServiceSpec with = spec;
+    for (Map.Entry<String, String> volume : adopted.entrySet()) {
+      String target = volume.getKey().substring(volume.getKey().indexOf(':') + 1);
+      if (volume.getKey().startsWith(prefix) && isUnnamed(spec, target)) {
+        Mount mount =
+            Specs.mountAt(spec, target)
+                .orElseGet(
+                    () ->
+                        MountBuilder.builder()
+                            .type(Optional.of("volume"))
+                            .target(Optional.of(target))
+                            .extra(Extra.NONE)
+                            .build());
+        with = Specs.withMount(with, mount.withSource(Optional.of(volume.getValue())));
+      }
+    }
+    return with;
+  }
+
+  private static boolean isUnnamed(ServiceSpec spec, String target) {
+    return Specs.mountAt(spec, target).map(AnonymousVolumes::isAnonymous).orElse(true);
+  }
+
+  private List<UsedMount> anonymousOf(ServiceSpec spec) {
+    String service = stack.shortName(spec.nameOrEmpty());
+    Map<List<UsedMount>, String> found = new LinkedHashMap<>();
+    survey
+        .inventory()
+        .reports()
+        .forEach(
+            (node, report) ->
+                report.containers().stream()
+                    .filter(
+                        one ->
+                            one.isOfCompose()
+                                && one.project().equals(stack.name())
+                                && one.service().equals(service)
+                                && !isOneOff(one))
+                    .forEach(
+                        one ->
+                            found.putIfAbsent(
+                                one.mounts().stream()
+                                    .filter(
+                                        mount ->
+                                            mount.anonymous()
+                                                && mount.source().matches("[0-9a-f]{64}")
+                                                && isUnnamed(spec, mount.target()))
+                                    .sorted(Comparator.comparing(UsedMount::target))
+                                    .toList(),
+                                one.name()
+                                    + " on "
+                                    + Locator.names(stack.state(), List.of(node)))));
+    found.remove(List.of());
+    if (found.size() > 1) {
+      throw refusal(
+          "the containers %s each have anonymous volumes of %s: remove those whose data does not count with \"docker rm\""
+              .formatted(Words.names(List.copyOf(found.values())), service));
+    }
+    return found.keySet().stream().findFirst().orElse(List.of());
+  }
+
+  /** Of {@code docker compose run}. */
+  private static boolean isOneOff(DataUser container) {
+    return container.name().matches(".*[-_]run[-_]\\p{XDigit}{12}");
+  }
+
+  /** Refuses a service that would become the second writer of data. */
+  void refuseWriters(ServiceSpec spec) {
+    Set<String> written = new HashSet<>(Specs.written(List.of(spec)));
+    stack
+        .service(spec.nameOrEmpty())
+        .ifPresent(running -> written.removeAll(Specs.written(List.of(running.spec()))));
+    survey
+        .inventory()
+        .reports()
+        .forEach(
+            (node, report) -> {
+              for (DataUser container : report.containers()) {
+                boolean isSame =
+                    container.project().equals(stack.name())
+                        || container.service().equals(stack.shortName(spec.nameOrEmpty()));
+                for (UsedMount mount : container.mounts()) {
+                  if (isSame
+                      && container.running()
+                      && container.isOfCompose()
+                      && mount.writable()
+                      && written.contains(LocalData.normalized(mount.source()))) {
+                    throw refusal(
+                        "Compose's container %s still writes to %s, and a second writer can corrupt it. On %s run %s, then deploy again"
+                            .formatted(
+                                container.name(),
+                                mount.anonymous()
+                                    ? "its volume at " + mount.target()
+                                    : mount.source(),
+                                Locator.names(stack.state(), List.of(node)),
+                                stop(report, container.project())));
+                  }
+                }
+              }
+            });
+  }
+
+  /** Only its container tells whose an anonymous volume is. */
+  private static String stop(DataReport report, String project) {
+    return report.containers().stream()
+            .filter(one -> one.isOfCompose() && one.project().equals(project))
+            .flatMap(one -> one.mounts().stream())
+            .anyMatch(UsedMount::anonymous)
+        ? "\"docker compose stop\" (\"docker compose down\" would orphan its anonymous volumes)"
+        : "\"docker compose down\"";
+  }
+
+  private static RejectedException refusal(String why) {
+    return new RejectedException(Rejection.badParameter(why));
+  }
+}

@@ -1,0 +1,50 @@
+package dev.waggle.compose.convert;
+
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.stack.WrittenBind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The binds of all services, as the files have them. */
+final class Binds {
+  private final Conversion stack;
+  private final Set<String> written;
+  private final List<WrittenBind> all = new ArrayList<>();
+
+  /**
+   * @param bound the relative paths that earlier deploys have bound
+   */
+  Binds(Conversion stack, Set<String> bound) {
+    this.stack = stack;
+    written =
+        stack.root.get("services").entries().values().stream()
+            .flatMap(service -> service.get("volumes").items().stream())
+            .filter(mount -> mount.text("type").equals("bind") && !mount.get("read_only").is(true))
+            .map(mount -> ProjectPaths.resolve("", mount.text("source")))
+            .filter(bound::contains)
+            .collect(Collectors.toSet());
+  }
+
+  /** Whether what is at the path may be the work of tasks, which must go on writing it. */
+  boolean isWritten(String path) {
+    return written.contains(path);
+  }
+
+  void add(String service, Value mount, Optional<String> relative) {
+    all.add(
+        new WrittenBind(
+            service,
+            mount.text("target"),
+            relative,
+            mount.node().isScalar(),
+            mount.node().note(Note.Level.INFO, "")));
+  }
+
+  List<WrittenBind> all() {
+    return List.copyOf(all);
+  }
+}

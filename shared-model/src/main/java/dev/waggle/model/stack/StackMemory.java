@@ -1,0 +1,33 @@
+package dev.waggle.model.stack;
+
+import dev.waggle.model.meta.Copies;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Map;
+
+/**
+ * What the next deploy must know to find a stack's data. It outlasts the stack, as its volumes do.
+ *
+ * @param rules {@link #AS_WRITTEN} or {@link #DATA_STAYS}
+ * @param directories for the source of each relative bind, the project's directory that it is in
+ * @param volumes the anonymous volumes that were taken over from Compose, by {@code SERVICE:TARGET}
+ */
+@RecordBuilder
+public record StackMemory(int rules, Map<String, String> directories, Map<String, String> volumes)
+    implements StackMemoryBuilder.With {
+  /** Only the file's own labels pin data. */
+  public static final int AS_WRITTEN = 1;
+
+  /** A deploy adds the labels that keep services with their data. */
+  public static final int DATA_STAYS = 2;
+
+  public static final StackMemory NONE = new StackMemory(AS_WRITTEN, Map.of(), Map.of());
+
+  public StackMemory {
+    directories = Copies.of(directories);
+    volumes = Copies.of(volumes);
+  }
+
+  public boolean keepsData() {
+    return rules >= DATA_STAYS;
+  }
+}
