@@ -119,6 +119,7 @@
           </includes>
           <systemPropertyVariables>
             <waggle.node.dir>${project.basedir}/../ear/target/node</waggle.node.dir>
+            <waggle.root>${project.basedir}/..</waggle.root>
           </systemPropertyVariables>
         </configuration>
       </plugin>
