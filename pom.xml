@@ -90,6 +90,7 @@
     <waggle.skip.units>${skipTests}</waggle.skip.units>
     <!-- Which seeds the long property tests and simulations play (SeedShare). -->
     <waggle.seeds>few</waggle.seeds>
+    <waggle.quiet>true</waggle.quiet>
     <waggle.skip.its>false</waggle.skip.its>
     <waggle.it.reports>failsafe-reports</waggle.it.reports>
     <waggle.warnings>-Werror</waggle.warnings>
@@ -539,6 +540,8 @@
             <!-- In every clone the same, with long classes among the first: none runs alone at the end. -->
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Tests provoke warnings on purpose. They go to CLASS-output.txt beside the reports. -->
+            <redirectTestOutputToFile>${waggle.quiet}</redirectTestOutputToFile>
             <skipTests>${waggle.skip.units}</skipTests>
             <!-- Without a locale, as in a fresh container, Java takes only ASCII in file names. -->
             <environmentVariables>
