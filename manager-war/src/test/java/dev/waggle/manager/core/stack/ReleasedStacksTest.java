@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -46,7 +47,7 @@ class ReleasedStacksTest {
           .flatMap(file -> Stream.of(Dialect.values()).map(dialect -> new Project(file, dialect)))
           .toList();
 
-  private final Shop shop = new Shop();
+  private static final Shop UPGRADED = new Shop();
 
   record Project(String file, Dialect dialect) {
     String name() {
@@ -54,10 +55,22 @@ class ReleasedStacksTest {
     }
   }
 
+  /** The present deciders see it before the plan, as after an upgrade. */
+  @BeforeAll
+  static void load() throws IOException {
+    Snapshot stored = EntryCodec.decodeSnapshot(bytes(VERSION + ".snapshot"));
+    UPGRADED.world.pass(stored.clusterMillis() / 1_000);
+    UPGRADED.world.change(
+        draft -> {
+          stored.objects().forEach(draft::put);
+          draft.markEverything();
+        });
+    UPGRADED.world.pass(SETTLE_SECONDS);
+  }
+
   @ParameterizedTest
   @FieldSource("PROJECTS")
   void the_same_files_change_nothing_and_get_no_new_warning(Project project) throws IOException {
-    load();
     List<String> warned =
         text(VERSION + ".warnings")
             .lines()
@@ -65,7 +78,8 @@ class ReleasedStacksTest {
             .toList();
 
     // Without a dialect, as a user deploys again. Only a stack without warnings passed --strict.
-    StackPlan plan = plan(project, request(project).withStrict(warned.isEmpty()));
+    StackPlan plan =
+        plan(UPGRADED, project, request(UPGRADED, project).withStrict(warned.isEmpty()));
 
     assertThat(plan.changes()).isEmpty();
     assertThat(plan.revision()).isEqualTo(1);
@@ -73,22 +87,24 @@ class ReleasedStacksTest {
     List<String> added = new ArrayList<>(warnings(plan));
     warned.forEach(added::remove);
     assertThat(added).as("new warnings among %s", plan.notes()).isEmpty();
-    assertThat(StackReport.status(new Stack(shop.world.state(), project.name())).drift()).isEmpty();
+    assertThat(StackReport.status(new Stack(UPGRADED.world.state(), project.name())).drift())
+        .isEmpty();
   }
 
   /** What the next released version adds to the resources of this test. */
   @Test
   void the_present_stacks_are_written_down() throws IOException {
+    Shop shop = new Shop();
     // The world that loads them counts its ids from the start again.
     IntStream.range(0, 10_000).forEach(any -> shop.world.now().freshId());
     for (Project project : PROJECTS) {
-      DeployRequest first = request(project).withDialect(Optional.of(project.dialect()));
+      DeployRequest first = request(shop, project).withDialect(Optional.of(project.dialect()));
       shop.submit(shop.command(project.name(), first));
     }
     shop.world.pass(SETTLE_SECONDS);
     List<String> warnings = new ArrayList<>();
     for (Project project : PROJECTS) {
-      StackPlan plan = plan(project, request(project));
+      StackPlan plan = plan(shop, project, request(shop, project));
       assertThat(plan.changes()).as(project.name()).isEmpty();
       warnings.addAll(warnings(plan));
     }
@@ -98,26 +114,14 @@ class ReleasedStacksTest {
     Files.write(target.resolve("stacks.warnings"), warnings);
   }
 
-  /** The present deciders see it before the plan, as after an upgrade. */
-  private void load() throws IOException {
-    Snapshot stored = EntryCodec.decodeSnapshot(bytes(VERSION + ".snapshot"));
-    shop.world.pass(stored.clusterMillis() / 1_000);
-    shop.world.change(
-        draft -> {
-          stored.objects().forEach(draft::put);
-          draft.markEverything();
-        });
-    shop.world.pass(SETTLE_SECONDS);
-  }
-
-  private DeployRequest request(Project project) throws IOException {
+  private static DeployRequest request(Shop shop, Project project) throws IOException {
     shop.files.put("empty.json", "");
     shop.files.put("proxy.conf", "listen 80\n");
     return shop.request(text(project.file() + ".yaml"))
         .withDirectory(Optional.of("/home/anna/" + project.name()));
   }
 
-  private StackPlan plan(Project project, DeployRequest request) {
+  private static StackPlan plan(Shop shop, Project project, DeployRequest request) {
     Draft draft = new Draft(shop.world.state());
     StackCommand command = shop.command(project.name(), request);
     return command.decide(draft, shop.world.now()).orThrow().plan().orElseThrow();
