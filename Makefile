@@ -16,7 +16,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # and JAVA=21 only the first.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') $(if $(filter 17 21,$(JAVA)),'-P!runtime') -pl ear/dist -am
 
-.PHONY: help quick lint verify full sim large-sim engine old-engine compat compat-record golden faults chaos soak networks policies stacks volumes secret-drivers external-ca upgrade app-servers screenshot firefox bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full suite sim compat compat-record golden faults chaos soak upgrade app-servers bench jmh format reproducible dist dist-test image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -32,29 +32,23 @@ verify: ## run the unit tests, the simulation and the Arquillian cluster (needs 
 	$(MVN) verify
 	.ci/count
 
-full: lint ## lint, then verify with all seeds and scenes, the format check, and the tests with containers, networks and real hosts. Leaves out what only faults, networks, golden and upgrade run (needs root and what .ci/run installs)
+full: lint ## lint, then verify with all seeds and scenes, the format check, and the ITs that guard a commit (needs root and what .ci/run installs)
 	$(MVN) verify -Pfull
 	.ci/count
 
+suite: ## run one row of .ci/suites, such as NAME=stacks; without a name, list them (needs root and what .ci/run installs)
+	@MAVEN_ARGS="-B -ntp $$MAVEN_ARGS" .ci/suite $(NAME)
+
 sim: ## run the simulation. SEED=4711 replays one run and writes its trace; SEEDS=5000 tries many seeds and lists those that fail; FIRST=n sets the first seed; TEST=ChaosSimTest runs one class
-	$(MVN) -pl integration-tests -am package -Dwaggle.seeds=all -Dwaggle.unit.jit=4 -Dtest='$(or $(TEST),*SimTest)' -Dsurefire.failIfNoSpecifiedTests=false \
+	$(MVN) -pl integration-tests -am package -Dwaggle.quiet=false -Dwaggle.seeds=all -Dwaggle.unit.jit=4 -Dtest='$(or $(TEST),*SimTest)' -Dsurefire.failIfNoSpecifiedTests=false \
 	  $(if $(SEED),-Dwaggle.sim.seed=$(SEED)) \
 	  $(if $(SEEDS),-Dwaggle.sim.seeds=$(SEEDS) -Draft.runs=$(SEEDS)) \
 	  $(if $(FIRST),-Dwaggle.sim.first=$(FIRST) -Draft.seed=$(FIRST))
 
-large-sim: ## simulate 5,000 nodes with 100,000 tasks, and 70 nodes with networks under faults (needs 6 GB of memory)
-	$(ITS) -Dit.test=LargeSwarmIT '-Dsurefire.jvm.options=-Xms4g -Xmx6g -XX:TieredStopAtLevel=4'
-
-engine: ## run the tests against a real Docker Engine (needs dockerd and root)
-	$(ITS) -Dit.test='*EngineIT'
-
-old-engine: ## rerun the engine and network tests with the first dockerd on the PATH; .ci/run uses 20.10 (needs root)
-	$(ITS) -Dit.test='OldEngine*Lane' -Dwaggle.it.reports=old-engine-reports
-
 compat: ## run the article's scenario and all scripts on three hosts, and compare with a real Docker swarm. SEED=7 picks other names and counts; SCRIPTS=jobs,nodes runs only those (needs dockerd and root)
 	$(ITS) -Dit.test='*CompatIT' -Dwaggle.compat.live=true $(if $(SEED),-Dwaggle.compat.seed=$(SEED)) $(if $(SCRIPTS),-Dwaggle.compat.scripts=$(SCRIPTS))
 
-compat-record: ## record a real swarm's answers to the article's scenario and the scripts, for -Pfull to compare with. Takes SCRIPTS as compat does (needs dockerd and root)
+compat-record: ## record a real swarm's answers to the article's scenario and the scripts, for the suites to compare with. Takes SCRIPTS as compat does (needs dockerd and root)
 	$(ITS) -Dit.test='$(if $(SCRIPTS),Scripts,*)CompatIT' -Dwaggle.compat.record=true $(if $(SCRIPTS),-Dwaggle.compat.scripts=$(SCRIPTS))
 
 golden: ## replay the 661 recorded calls of a real swarm on five hosts, in 15 minutes. Takes SEED=7 and SECTIONS=05-07,12; TRANSCRIPT=DIR only compares an earlier run (needs dockerd, root and docker-py 7)
@@ -74,24 +68,6 @@ chaos: ## check histories of API calls to three and five managers under faults f
 soak: ## keep three managers and two workers busy with PostgreSQL, Redis, nginx and Gunicorn under changes and faults for an hour; then check rows, failed requests and leaks. Takes MINUTES=60 and SEED=7 (needs dockerd, docker-registry, mmdebstrap, Debian's mirror and root)
 	$(ITS) -Dit.test=SoakIT $(if $(SEED),-Dwaggle.soak.seed=$(SEED)) $(if $(MINUTES),-Dwaggle.soak.minutes=$(MINUTES))
 
-policies: ## deploy a stack for each policy on three real hosts, in 20 minutes (needs dockerd, docker-registry and root)
-	$(ITS) -Dit.test=PoliciesIT
-
-volumes: ## use cluster volumes with a CSI plugin on three real hosts, in six minutes (needs dockerd 23, python3-grpcio and root)
-	$(ITS) -Dit.test=ClusterVolumesIT
-
-stacks: ## deploy, roll back and export Compose files with waggle stack on three real hosts, in ten minutes (needs dockerd, docker-registry and root)
-	$(ITS) -Dit.test=StacksIT
-
-secret-drivers: ## move a Docker swarm with a secret plugin to three real hosts, in five minutes (needs dockerd and root)
-	$(ITS) -Dit.test=SecretDriversIT
-
-external-ca: ## move a swarm on three real hosts to cfssl and back, in six minutes (needs dockerd, golang-cfssl, openssl and root)
-	$(ITS) -Dit.test=ExternalCaIT
-
-networks: ## test overlay networks on real hosts under load, faults and unusual settings, also without IPv4, in 40 minutes (needs dockerd and root)
-	$(ITS) -Dit.test='Overlay*IT,Ipv6HostsIT' -Dwaggle.test.jvms=1
-
 upgrade: $(RELEASED_DIR)/built ## build the released version once, and upgrade a swarm of it node by node under load. RELEASED=268f6a9 starts from 0.2, 3bd6566 from 0.1, 1c6774b from 0.0 (needs dockerd and root)
 	$(ITS) -Dit.test=RollingUpgradeIT -Dwaggle.released='$(CURDIR)/$(RELEASED_DIR)' \
 	  -Dwaggle.released.commit=$$(git rev-parse '$(RELEASED)^{commit}')
@@ -105,18 +81,8 @@ $(RELEASED_DIR)/built:
 	cd $(@D) && $(MVN) -Dfast -pl ear -am package -DskipTests && { bin/waggle prepare || true; }
 	touch $@
 
-.PHONY: released-data
-released-data: ## open the data directories of all released versions, and restore a backup of 0.2 (needs root)
-	$(ITS) -Dit.test=ReleasedDataIT
-
 app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each alone and all in one swarm. SERVERS=wildfly takes only that one (needs dockerd and root; downloads 800 MB)
 	$(ITS) -P$(or $(SERVERS),$(ALL_SERVERS)) -Dit.test='*ServersIT' -Dwaggle.test.jvms=1
-
-screenshot: ## write docs/console.png, the README's picture (a quarter of an hour; needs chromium and chromedriver)
-	$(ITS) -Dit.test=ConsolePictureIT
-
-firefox: ## run the console's tests in Firefox (needs firefox-esr and geckodriver)
-	$(ITS) -Dit.test='ConsoleIT*' -Dwaggle.browser=firefox
 
 dist: ## write the archive, the Debian package and the SBOM to target/dist; with JDK 25 also those with their own Java. JAVA=17 or JAVA=21 builds only those for that Java, on a newer JDK
 	$(DIST) package -DskipTests
@@ -143,5 +109,5 @@ reproducible: ## build twice and compare the checksums of the jars, the WARs, th
 	.ci/reproducible
 
 .PHONY: release-check
-release-check: ## run every suite on a clone of HEAD, in parts of under an hour, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and about eight hours)
+release-check: ## run every suite on a clone of HEAD, in parts of up to 90 minutes, and print one table. A second call goes on with the parts that have not passed. PARTS='golden faults-1' runs only those; PARTS=--table runs none (needs root, JDK 17 and 25, and up to 13 hours)
 	@.ci/release-check $(PARTS)

@@ -92,7 +92,6 @@
     <waggle.seeds>few</waggle.seeds>
     <waggle.quiet>true</waggle.quiet>
     <waggle.skip.its>false</waggle.skip.its>
-    <waggle.it.reports>failsafe-reports</waggle.it.reports>
     <waggle.warnings>-Werror</waggle.warnings>
   </properties>
 
@@ -563,7 +562,6 @@
             <runOrder>alphabetical</runOrder>
             <trimStackTrace>false</trimStackTrace>
             <skipITs>${waggle.skip.its}</skipITs>
-            <reportsDirectory>${project.build.directory}/${waggle.it.reports}</reportsDirectory>
             <!-- ITs run in the lanes of -Pfull (integration-tests), or by name: -Dit.test=NAME. -->
             <includes>
               <include>none</include>

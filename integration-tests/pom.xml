@@ -137,7 +137,7 @@
   </build>
 
   <profiles>
-    <!-- Adds the ITs that need root, an engine or much time: those of all modules, in three lanes. -->
+    <!-- Adds the ITs of all modules, in three lanes: those of .ci/suites that guard a commit, or -Dwaggle.suites. -->
     <profile>
       <id>full</id>
       <!-- What the server gives to the WARs, for their ITs. -->
@@ -166,9 +166,6 @@
               <includes>
                 <include>**/*Lane.java</include>
               </includes>
-              <excludes>
-                <exclude>**/OldEngine*Lane.java</exclude>
-              </excludes>
               <additionalClasspathElements>
                 <element>${project.basedir}/../manager-war/target/test-classes</element>
                 <element>${project.basedir}/../agent-war/target/test-classes</element>
@@ -217,41 +214,6 @@
       <properties>
         <waggle.test.jvms>3</waggle.test.jvms>
       </properties>
-    </profile>
-    <!-- With -Pfull: after the lanes, the tests of engine and networks run again beside the engine in this
-         directory. Another start of Maven would have to create the class archive again. -->
-    <profile>
-      <id>old-engine</id>
-      <activation>
-        <property>
-          <name>waggle.old.engine</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>old-engine</id>
-                <goals>
-                  <goal>integration-test</goal>
-                  <goal>verify</goal>
-                </goals>
-                <configuration>
-                  <test>OldEngine*Lane</test>
-                  <environmentVariables>
-                    <PATH>${waggle.old.engine}:${env.PATH}</PATH>
-                  </environmentVariables>
-                  <reportsDirectory>${project.build.directory}/old-engine-reports</reportsDirectory>
-                  <summaryFile>${project.build.directory}/old-engine-reports/summary.xml</summaryFile>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- Each of these three downloads a server for AppServersIT, 170 to 350 MB. -->
     <profile>

@@ -1,18 +1,16 @@
 package dev.waggle.it;
 
-import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
  * The swarms of real hosts, one after the other: two of them at once starve each other on two
- * cores. {@link OthersLane} runs beside it. Tests that are tagged {@code broad} run only by name.
+ * cores. {@link OthersLane} runs beside it. {@link ChosenSuites} picks the ITs of each lane.
  */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectPackages({HostsLane.CHAOS, HostsLane.CLIENTS, HostsLane.COMPAT, HostsLane.GOLDEN})
 @IncludeClassNamePatterns(".*IT")
-@ExcludeTags("broad")
 class HostsLane {
   static final String CHAOS = "dev.waggle.it.chaos";
   static final String CLIENTS = "dev.waggle.it.clients";

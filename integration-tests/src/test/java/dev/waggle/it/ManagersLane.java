@@ -1,6 +1,5 @@
 package dev.waggle.it;
 
-import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
@@ -9,10 +8,9 @@ import org.junit.platform.suite.api.Suite;
  * The ITs of {@code manager-war}: Raft and membership in this JVM. They start no server and mostly
  * wait, so two cores carry them beside the other lanes.
  */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectPackages(ManagersLane.MANAGER)
 @IncludeClassNamePatterns(".*IT")
-@ExcludeTags("broad")
 class ManagersLane {
   static final String MANAGER = "dev.waggle.manager";
 }

@@ -2,7 +2,6 @@ package dev.waggle.it;
 
 import org.junit.platform.suite.api.ExcludeClassNamePatterns;
 import org.junit.platform.suite.api.ExcludePackages;
-import org.junit.platform.suite.api.ExcludeTags;
 import org.junit.platform.suite.api.IncludeClassNamePatterns;
 import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
@@ -11,7 +10,7 @@ import org.junit.platform.suite.api.Suite;
  * The ITs of all modules that {@link HostsLane} and {@link ManagersLane} leave, in one queue. The
  * Arquillian cluster is not among them: every build runs it.
  */
-@Suite
+@Suite(failIfNoTests = false)
 @SelectPackages("dev.waggle")
 @ExcludePackages({
   HostsLane.CHAOS,
@@ -22,5 +21,4 @@ import org.junit.platform.suite.api.Suite;
 })
 @IncludeClassNamePatterns(".*IT")
 @ExcludeClassNamePatterns(".*ContainerIT")
-@ExcludeTags("broad")
 class OthersLane {}

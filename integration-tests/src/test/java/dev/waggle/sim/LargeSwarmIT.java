@@ -30,11 +30,12 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Swarms so large that the leader paces its work. They take minutes: {@code make large-sim}. */
-@Tag("broad")
+/**
+ * Swarms so large that the leader paces its work. They take minutes: {@code make suite
+ * NAME=large-sim}.
+ */
 class LargeSwarmIT {
   private static final int NODES = Integer.getInteger("waggle.sim.nodes", 5_000);
   private static final int TASKS = 20 * NODES;

@@ -26,7 +26,7 @@ class SeedShareTest {
         .containsExactly(LongStream.rangeClosed(1, count).toArray());
   }
 
-  /** Without the tag no run of .ci/run plays the rest of its seeds. */
+  /** Without the tag no suite plays the rest of its seeds. */
   @ParameterizedTest
   @ValueSource(strings = {"shared-model", "manager-war", "agent-war", "integration-tests"})
   void a_test_that_plays_a_share_has_the_tag(String module) throws IOException {

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Cluster volumes through the stock {@code docker}, with {@code tools/csi_plugin.py} on three
  * hosts. The first of them begins in a swarm of Docker's. Needs engine 23 or newer.
  */
-@Tag("broad")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterVolumesIT {
   private static final String SECRET = "hush-of-the-storage";

@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fast when a machine is gone, patient when it only stumbles. */
 @ExtendWith(SharedSwarm.class)
-@Tag("broad")
 @Timeout(900)
 class DetectionFaultsIT {
   private static final String SILENT = "the machine has not answered for";

@@ -13,12 +13,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The engine of one of two machines fails; what runs on the other one never notices. */
-@Tag("broad")
 @Timeout(900)
 class EngineFaultsIT {
   private static final int FIRST = 1;

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Three machines without IPv4. The addresses in the answers are written as Docker 28 writes them.
  */
-@Tag("broad")
 @Timeout(1800)
 @TestMethodOrder(OrderAnnotation.class)
 class Ipv6HostsIT {

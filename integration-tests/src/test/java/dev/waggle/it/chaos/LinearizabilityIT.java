@@ -6,12 +6,10 @@ import dev.waggle.it.compat.Hosts;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code make chaos}: a history for each size of swarm, under all kinds of fault. */
-@Tag("broad")
 class LinearizabilityIT {
   private static final long SEED = Plan.chosenSeed();
 

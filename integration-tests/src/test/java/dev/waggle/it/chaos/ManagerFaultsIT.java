@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * other.
  */
 @ExtendWith(SharedSwarm.class)
-@Tag("broad")
 @Timeout(1800)
 class ManagerFaultsIT {
   /** Whether every fault is to be tried, however long that takes. */

@@ -13,13 +13,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Networks with IPv6 and with several subnets on three engines, some imported from Docker. */
-@Tag("broad")
 @Timeout(600)
 class OverlayPoolsIT {
   /** Answers with the address of its client, and its machine. */

@@ -13,12 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Networks and ports on machines without an engine. */
-@Tag("broad")
 @Timeout(900)
 class OverlayProcessesIT {
   private final Hosts hosts = Swarms.bareHosts("ovlp", "10.51.4");

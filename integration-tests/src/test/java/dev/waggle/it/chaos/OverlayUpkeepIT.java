@@ -12,12 +12,10 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What operators do to networks, in a swarm with a data path and a pool of their choice. */
-@Tag("broad")
 @Timeout(1800)
 class OverlayUpkeepIT {
   private static final String DATA_PATH = "10.51.3.";

@@ -13,12 +13,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The stacks of the policies on three managers with an engine each, by the docker command. */
-@Tag("broad")
 @Timeout(900)
 class PoliciesIT {
   @AutoClose private static StackUser user;

@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.StringJoiner;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Test;
  * was not fsynced, and their logs then end in what a real disk may add: nothing, zeros, or a part
  * of the next record. Each cut has a line in {@code target/fault/power-cuts.txt}.
  */
-@Tag("broad")
 class PowerCutFaultsIT {
   private static final int CUTS = Integer.getInteger("waggle.power.cuts", 10);
   private static final long SEED = ChaosRun.Plan.chosenSeed();

@@ -9,14 +9,12 @@ import dev.waggle.it.container.UnixHttp.Answer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Managers that never come back, and what an operator does then. */
 @ExtendWith(SharedSwarm.class)
-@Tag("broad")
 @Timeout(900)
 class RecoveryFaultsIT {
   private static final String NO_LEADER = "The swarm does not have a leader.";

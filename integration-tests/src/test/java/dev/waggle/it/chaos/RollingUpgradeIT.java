@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Timeout;
  * The nodes of a swarm of the released version are replaced one after the other while clients write
  * through all managers. {@code make upgrade} builds that version and runs this.
  */
-@Tag("broad")
 @Timeout(3600)
 class RollingUpgradeIT {
   /** 1c6774b has no networks: it takes the service, and lets its tasks wait. */

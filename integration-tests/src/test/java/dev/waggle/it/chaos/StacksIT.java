@@ -9,13 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code waggle stack} at a follower of three managers with an engine each. */
-@Tag("broad")
 @Timeout(900)
 class StacksIT {
   private static final String APP = " --resolve-image never -c secret.yaml s";

@@ -8,13 +8,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code make screenshot}: the README's picture. Its charts take ten minutes to fill. */
-@Tag("broad")
+/**
+ * {@code make suite NAME=screenshot}: the README's picture. Its charts take ten minutes to fill.
+ */
 @Timeout(1800)
 class ConsolePictureIT {
   /** Holds some memory, and works for each line that it gets from the queue. */

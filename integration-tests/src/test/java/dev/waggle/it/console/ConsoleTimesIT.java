@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code bench/console}: how long a person waits for the page. It asserts no time. */
-@Tag("broad")
 class ConsoleTimesIT {
   private static final int ROUNDS = 5;
 

@@ -13,7 +13,7 @@ import org.openqa.selenium.ImmutableCapabilities;
 import org.openqa.selenium.net.PortProber;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** Firefox through geckodriver, for {@code make firefox}. */
+/** Firefox through geckodriver, for {@code make suite NAME=firefox}. */
 final class Firefox implements BrowserProgram {
   /** All that would call a server in the background. */
   private static final List<String> SWITCHED_OFF =

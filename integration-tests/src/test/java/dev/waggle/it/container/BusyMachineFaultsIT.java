@@ -17,13 +17,11 @@ import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/waggle up} beside far more busy processes than the machine has processors. */
-@Tag("broad")
 @Timeout(3600)
 class BusyMachineFaultsIT {
   private static final int BUSY_FOR_EACH_PROCESSOR = 8;

@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** All recorded calls: {@code make golden}. */
-@Tag("broad")
 class GoldenIT {
   private static final String ALL = "00-19";
 

@@ -15,11 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The three servers and a {@code bin/waggle node} as the four managers of one swarm. */
-@Tag("broad")
 class MixedServersIT {
   private static final int PLAIN = 4;
 

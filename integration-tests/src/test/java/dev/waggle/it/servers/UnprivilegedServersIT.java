@@ -13,11 +13,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Each server as an ordinary user without an engine: wrong settings, processes, a restart. */
-@Tag("broad")
 class UnprivilegedServersIT {
   private static final int NOBODY = 65_534;
   private static final int STRANGER = 4_711;

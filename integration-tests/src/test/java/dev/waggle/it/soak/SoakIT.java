@@ -7,11 +7,9 @@ import dev.waggle.it.compat.Hosts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code make soak}, which {@code docs/design/soak.md} describes. */
-@Tag("broad")
 class SoakIT {
   private static final int MINUTES = Integer.getInteger("waggle.soak.minutes", 60);
   private static final long SEED =

@@ -54,7 +54,9 @@ class ScriptsCompatIT {
   @TestFactory
   Stream<DynamicTest> each_command_answers_as_docker_does() {
     assumeTrue(!RECORD, "Docker's answers were recorded, Waggle was not asked");
-    return SCRIPTS.stream().flatMap(ScriptsCompatIT::commands);
+    List<DynamicTest> tests = SCRIPTS.stream().flatMap(ScriptsCompatIT::commands).toList();
+    assertThat(tests).as("commands in the scripts").hasSizeGreaterThan(ONLY.isEmpty() ? 750 : 0);
+    return tests.stream();
   }
 
   private static Stream<DynamicTest> commands(Script script) {
