@@ -26,7 +26,7 @@ public record LocalData(
   /** Each machine has its own, and a task means that of its node. */
   private static final Pattern OF_THE_SYSTEM =
       Pattern.compile(
-          "/(proc|sys|dev|run|boot|bin|sbin|lib|lib64|usr/(s?bin|lib|share/zoneinfo)|etc/ssl/certs|var/run|var/lib/docker/containers)(/.*)?"
+          "/(proc|sys|dev|run|boot|bin|sbin|lib|lib64|usr/(s?bin|lib|src|share/zoneinfo)|etc/ssl/certs|var/run|var/lib/docker/containers)(/.*)?"
               + "|/(|etc|tmp|usr|var|var/log|var/lib/docker|var/lib/docker/volumes)|.*\\.sock"
               + "|/etc/(localtime|timezone|hosts|hostname|passwd|group|machine-id|os-release|resolv\\.conf)");
 

@@ -17,6 +17,8 @@ import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -37,6 +39,27 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   /** Where the spec may not do what its author expects. */
   public List<String> ofSpec() {
     return Stream.of(order(), writers(), strays()).flatMap(Optional::stream).toList();
+  }
+
+  /** If its last update has dropped the mount of pinned data. */
+  public Optional<String> leftBehind() {
+    Set<String> keys =
+        DataClaims.mounted(service.spec(), 1).stream()
+            .map(LocalData::key)
+            .collect(Collectors.toSet());
+    return service.previousSpec().stream()
+        .flatMap(before -> DataClaims.mounted(before, 1).stream())
+        .filter(data -> data.writable() && !keys.contains(data.key()))
+        .flatMap(
+            data ->
+                pins
+                    .holder(data)
+                    .map(
+                        node ->
+                            "it no longer mounts the pinned %s at %s. That data stays on %s, and a rollback mounts it again"
+                                .formatted(data.shown(), data.target(), node.displayName()))
+                    .stream())
+        .findFirst();
   }
 
   private Optional<String> order() {
@@ -80,7 +103,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return DataClaims.mounted(service.spec(), 1).stream()
         .filter(
             data ->
-                !VolumePins.follows(service)
+                !pins.ties(service, 1).contains(data)
                     && !TaskData.ignoresPins(service.policies())
                     && pins.isPinned(data))
         .findFirst()
@@ -90,7 +113,9 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                     .formatted(
                         data.shown(),
                         pins.holder(data).map(Node::displayName).orElse("one node"),
-                        service.spec().isReplicated() && service.policies().autoscale().isEmpty()
+                        !VolumePins.follows(service)
+                                && service.spec().isReplicated()
+                                && service.policies().autoscale().isEmpty()
                             ? "Keep them there with the label " + Label.VOLUMES.key() + "=pinned"
                             : "Keep them there with a constraint",
                         PER_NODE));
@@ -109,7 +134,10 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return task.state().isBefore(TaskState.RUNNING)
         && task.status()
             .err()
-            .filter(err -> err.contains(DataGuard.GONE) || err.contains("docker compose"))
+            .filter(
+                err ->
+                    (err.startsWith("pinned ") && err.contains(DataGuard.GONE))
+                        || err.startsWith("Compose's container "))
             .isPresent();
   }
 

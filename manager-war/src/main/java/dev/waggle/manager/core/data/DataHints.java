@@ -3,6 +3,7 @@ package dev.waggle.manager.core.data;
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.slot.DataClaims;
+import dev.waggle.manager.core.slot.NodePins;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.state.ClusterState;
@@ -12,8 +13,10 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.DataHint;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Notes on each new task where its slot has left data: the earlier tasks may soon be deleted. */
@@ -24,6 +27,7 @@ public final class DataHints implements Decider {
     if (!state.hasUnassignedTasks()) {
       return;
     }
+    searchAgain(draft);
     for (ServiceId id : draft.dirtyServices()) {
       if (state.services().get(id).filter(DataHints::mayHaveData).isPresent()) {
         draft.putTasks(
@@ -47,12 +51,52 @@ public final class DataHints implements Decider {
 
   private static DataHint hint(
       ClusterState state, ServiceId service, Task task, DataHint ofDeploy) {
-    return ofDeploy.withLastNode(
+    List<TaskData> earlier =
         state.tasksIn(service, task.slot()).stream()
-            .sorted(Comparator.comparingLong(earlier -> -earlier.bookkeeping().createdAtMillis()))
-            .flatMap(earlier -> nodeWithData(new TaskData(state, earlier)).stream())
-            .findFirst()
-            .or(ofDeploy::lastNode));
+            .filter(old -> !old.id().equals(task.id()))
+            .sorted(Comparator.comparingLong(old -> -old.bookkeeping().createdAtMillis()))
+            .map(old -> new TaskData(state, old))
+            .toList();
+    return ofDeploy
+        .withLastNode(
+            earlier.stream()
+                .flatMap(old -> nodeWithData(old).stream())
+                .findFirst()
+                .or(ofDeploy::lastNode))
+        .withKept(earlier.stream().findFirst().map(DataHints::keptBy).orElse(List.of()));
+  }
+
+  private static List<String> keptBy(TaskData earlier) {
+    return earlier.hasRun()
+        ? earlier.kept().stream().filter(earlier.claimed()::contains).map(LocalData::key).toList()
+        : earlier.task().dataHint().kept();
+  }
+
+  /** A search has said nothing of data that had a pin then. */
+  private static void searchAgain(Draft draft) {
+    boolean pinLost =
+        draft.changedNodes().stream()
+            .flatMap(id -> draft.base().nodes().get(id).stream())
+            .anyMatch(
+                before ->
+                    Labels.pins(before.spec()).stream()
+                        .anyMatch(
+                            key ->
+                                draft
+                                    .state()
+                                    .nodes()
+                                    .get(before.id())
+                                    .filter(now -> NodePins.has(now, key))
+                                    .isEmpty()));
+    if (pinLost) {
+      draft.putTasks(
+          draft.state().unassignedTasks().stream()
+              .map(
+                  task ->
+                      task.withDataHint(
+                          task.dataHint().withSearched(false).withObstacle(Optional.empty())))
+              .toList());
+    }
   }
 
   private static Optional<NodeId> nodeWithData(TaskData earlier) {

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -41,7 +42,9 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   public static Optional<DataSearch> ofWaiting(ClusterState state) {
     if (!state.hasUnassignedTasks()
         || state.servicesWithPolicies().stream()
-            .noneMatch(service -> service.policies().pinned())) {
+            .noneMatch(
+                service ->
+                    service.policies().pinned() || service.policies().volumes().isPresent())) {
       return Optional.empty();
     }
     VolumePins pins = VolumePins.of(state);
@@ -145,11 +148,12 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
       return;
     }
     VolumePins pins = VolumePins.of(state);
+    Function<DataGroup, Location> locator = Locator.over(state, pins, inventory);
     for (Task task : tasks.stream().flatMap(id -> state.tasks().get(id).stream()).toList()) {
       DataGroup group = groupOf(state, pins, task);
       if (whyWaits(state, pins, task).isPresent()
           && pins.withoutNode(group.data()).stream().allMatch(data -> covers(query, data))) {
-        Location location = Locator.locate(state, pins, inventory, group);
+        Location location = locator.apply(group);
         location.store(draft, now, pins);
         draft.put(
             task.withDataHint(

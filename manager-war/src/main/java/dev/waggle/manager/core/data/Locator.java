@@ -9,15 +9,18 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Finds the {@link Location} of one group of data. */
@@ -33,19 +36,43 @@ public final class Locator {
     this.pins = pins;
     this.group = group;
     allowed =
-        state.nodes().stream().filter(group::allows).map(Node::id).collect(Collectors.toSet());
+        state.nodes().stream().filter(group.allowed()).map(Node::id).collect(Collectors.toSet());
     sought =
         pins.withoutNode(group.data()).stream()
-            .map(data -> Sightings.of(state, inventory, data))
+            .map(data -> Sightings.of(state, inventory, data, node -> allowed.contains(node.id())))
             .toList();
   }
 
-  public static Location locate(
-      ClusterState state, VolumePins pins, Inventory inventory, DataGroup group) {
-    Locator locator = new Locator(state, pins, inventory, group);
-    return locator.sought.isEmpty()
-        ? new Location.Nowhere()
-        : locator.copies().or(locator::silence).orElseGet(locator::node);
+  /** Many tasks have the same group, which is judged once. */
+  public static Function<DataGroup, Location> over(
+      ClusterState state, VolumePins pins, Inventory inventory) {
+    Map<List<?>, Location> known = new HashMap<>();
+    return group -> {
+      Set<String> keys =
+          pins.withoutNode(group.data()).stream().map(LocalData::key).collect(Collectors.toSet());
+      return keys.isEmpty()
+          ? new Location.Nowhere()
+          : known.computeIfAbsent(
+              List.of(keys, group.services().stream().map(Service::id).toList()),
+              any -> new Locator(state, pins, inventory, group).locate());
+    };
+  }
+
+  private Location locate() {
+    return apart().or(this::copies).or(this::silence).orElseGet(this::node);
+  }
+
+  private Optional<Location> apart() {
+    return Optional.of(group.services())
+        .filter(all -> DataGroup.areKeptApart(state, all.stream().map(Service::spec).toList()))
+        .map(
+            all ->
+                new Location.Undecided(
+                    "%s share %s, and no node meets the placement constraints of all. Change them"
+                        .formatted(
+                            Words.names(all.stream().map(Service::name).toList()),
+                            sought.get(0).data().shown()),
+                    false));
   }
 
   /** The constraints choose among copies, but never hide the only one. */
@@ -83,7 +110,7 @@ public final class Locator {
         .map(
             first ->
                 undecided(
-                    "%s may be on a node that cannot tell (%s)%s. Bring that node back, or name the node for the data"
+                    "%s may be on a node that cannot tell (%s)%s. It goes on when that node answers, or when you name the node for the data"
                         .formatted(
                             first.data().shown(),
                             Words.names(silent(first)),

@@ -3,13 +3,13 @@ package dev.waggle.manager.core.data;
 import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.dispatch.data.DataReport.Content;
 import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.LocalData;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,7 +44,7 @@ public record Sightings(
     Map<NodeId, String> filled = new TreeMap<>();
     Set<NodeId> empty = new TreeSet<>();
     Map<NodeId, String> silent = new TreeMap<>();
-    List<HostPath> counted = new ArrayList<>();
+    Map<NodeId, HostPath> counted = new HashMap<>();
     for (Node node : DataSearch.nodesOf(state)) {
       DataReport report = inventory.reports().get(node.id());
       if (report == null) {
@@ -62,16 +62,20 @@ public record Sightings(
         case UNKNOWN -> silent.put(node.id(), node.displayName() + " cannot read it");
         case MISSING, SPECIAL -> {}
       }
-      if (counts.test(node) && seen.content() != Content.UNKNOWN) {
-        counted.add(seen);
+      if (counts.test(node)
+          && (seen.content() != Content.MISSING || !NodeStanding.losesTasks(state, node.id()))
+          && seen.content() != Content.UNKNOWN) {
+        counted.put(node.id(), seen);
       }
     }
+    boolean shared = isShared(counted.values());
+    filled.replaceAll((node, copy) -> shared && counted.containsKey(node) ? NETWORK : copy);
     boolean nowhere =
         filled.isEmpty()
             && empty.isEmpty()
             && silent.isEmpty()
-            && counted.stream().allMatch(one -> one.content() == Content.MISSING);
-    return new Sightings(data, filled, empty, silent, isShared(counted), nowhere);
+            && counted.values().stream().allMatch(one -> one.content() == Content.MISSING);
+    return new Sightings(data, filled, empty, silent, shared, nowhere);
   }
 
   public static Sightings of(ClusterState state, Inventory inventory, LocalData data) {
@@ -94,8 +98,9 @@ public record Sightings(
   }
 
   /** One of the nodes may be the server of a network file system. */
-  private static boolean isShared(List<HostPath> seen) {
-    return seen.stream().anyMatch(one -> one.content() == Content.SPECIAL)
+  private static boolean isShared(Collection<HostPath> seen) {
+    return (seen.stream().anyMatch(one -> one.content() == Content.SPECIAL)
+            && seen.stream().noneMatch(one -> one.content() == Content.FILLED))
         || ((seen.size() > 1 || seen.stream().anyMatch(HostPath::network))
             && seen.stream().map(one -> one.content() + one.anchor()).distinct().count() == 1
             && seen.stream()
@@ -108,11 +113,7 @@ public record Sightings(
 
   /** How many different copies with content these nodes have. */
   public long copiesOn(Collection<NodeId> nodes) {
-    return nodes.stream()
-        .filter(filled::containsKey)
-        .map(node -> shared ? NETWORK : filled.get(node))
-        .distinct()
-        .count();
+    return nodes.stream().filter(filled::containsKey).map(filled::get).distinct().count();
   }
 
   public long copies() {

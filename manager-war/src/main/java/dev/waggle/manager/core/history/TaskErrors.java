@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.history;
 
 import dev.waggle.dispatch.SecretValue;
+import dev.waggle.manager.core.data.DataAdvice;
 import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Printable;
@@ -17,6 +18,7 @@ import dev.waggle.model.task.PayloadErrors;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -120,7 +122,12 @@ public final class TaskErrors {
 
   /** The leader words a held task's error. The dependency is a label's value, but no secret. */
   public static String hidden(Task task, String error, RetainedSpec spec) {
-    return Scheduler.isHeld(task) ? error : hidden(error, spec);
+    // These texts name only services, nodes and data, and their commands must stay whole.
+    boolean isOwn =
+        Scheduler.isHeld(task)
+            || DataAdvice.isHeldByNode(task)
+            || task.dataHint().obstacle().equals(Optional.of(error));
+    return isOwn ? error : hidden(error, spec);
   }
 
   /** The error without the spec's variables, arguments, driver options and label values. */

@@ -77,7 +77,9 @@ public final class NodeCommands {
     Node changed = node.withSpec(spec).withUpdatedAt(context.wallClock());
     draft.put(
         NodePins.relabelled(
-            node, changed.withBookkeeping(inRole(node, spec.wantedRole(), demotes))));
+            draft.state(),
+            node,
+            changed.withBookkeeping(inRole(node, spec.wantedRole(), demotes))));
     return Verdict.accepted(node.id());
   }
 

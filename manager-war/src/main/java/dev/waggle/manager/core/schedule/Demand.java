@@ -33,7 +33,8 @@ record Demand(
     List<Overlay> overlays,
     Placement placement,
     Optional<RunOptions> run,
-    boolean secretDrivers) {
+    boolean secretDrivers,
+    boolean keepsAnonymous) {
 
   static Demand of(ClusterState state, RetainedSpec spec) {
     Placement placement = spec.taskTemplate().placementOrDefault();
@@ -51,7 +52,8 @@ record Demand(
             .toList(),
         placement,
         spec.policiesOrNone().run(),
-        SecretDriverFilter.isNeeded(state, spec));
+        SecretDriverFilter.isNeeded(state, spec),
+        spec.policiesOrNone().volumeRules().keepsAnonymous().orElse(false));
   }
 
   boolean reserves() {

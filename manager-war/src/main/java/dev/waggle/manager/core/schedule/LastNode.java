@@ -2,6 +2,8 @@ package dev.waggle.manager.core.schedule;
 
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.TaskData;
+import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
@@ -12,7 +14,7 @@ import java.util.stream.Stream;
 
 /** A task with local data that is not pinned first tries the node where its slot has last run. */
 record LastNode(ClusterState state, Task task) {
-  /** After so many attempts that never ran, the node itself may be broken. */
+  /** After so many failed attempts the node itself may be broken. */
   private static final int MAX_FAILED_STARTS = 5;
 
   /** Empty also beside a task that goes on: start-first would put two writers on its files. */
@@ -34,8 +36,16 @@ record LastNode(ClusterState state, Task task) {
             .isPresent()
         && earlier()
             .max(Comparator.comparingLong(old -> old.bookkeeping().createdAtMillis()))
-            .filter(old -> old.state() == TaskState.REJECTED)
+            .filter(old -> hasPeers() || !new TaskData(state, old).hasRun())
             .isPresent();
+  }
+
+  /** The only replica keeps crashing on its data rather than run on none. */
+  private boolean hasPeers() {
+    return new TaskData(state, task)
+        .service()
+        .filter(service -> !VolumePins.isSingle(service.spec()))
+        .isPresent();
   }
 
   private Stream<Task> liveOn(NodeId node) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Finds the node for tasks whose volumes are pinned, one task at a time. */
 final class PinnedPlacement {
@@ -45,7 +46,10 @@ final class PinnedPlacement {
    * @param ranked for a task whose data has no node yet
    */
   Optional<String> place(
-      Task task, RefusalMemory.Group group, SpreadRanker.Branch ranked, Consumer<NodeView> assign) {
+      Task task,
+      RefusalMemory.Group group,
+      Supplier<SpreadRanker.Branch> ranked,
+      Consumer<NodeView> assign) {
     Optional<String> unknown = DataSearch.whyWaits(state, pins, task);
     if (unknown.isPresent()) {
       return unknown;
@@ -80,23 +84,45 @@ final class PinnedPlacement {
                     + (obstacles.isEmpty() ? whyNot(holder, group) : ", but " + obstacles.get(0)));
       }
     }
-    Predicate<NodeView> suitsAll =
-        view -> {
-          boolean excluded =
-              group.ask(view).isEmpty()
-                  && together.services().size() > 1
-                  && !together.allows(view.node());
-          if (excluded) {
-            obstacles.add(
-                "no suitable node meets the constraints of %s, which share their data"
-                    .formatted(
-                        Words.names(together.services().stream().map(Service::name).toList())));
-          }
-          return !excluded;
-        };
-    return ranked.place(candidate -> suitsAll.and(take).test(candidate.view()))
+    Predicate<NodeView> suitsAll = suitsAll(together, group, obstacles);
+    return ranked.get().place(candidate -> suitsAll.and(take).test(candidate.view()))
         ? Optional.empty()
         : Optional.of(obstacles.stream().findFirst().orElseGet(group::tell));
+  }
+
+  /** The first task chooses for all services that share its data: if it can, a node for each. */
+  private Predicate<NodeView> suitsAll(
+      DataGroup together, RefusalMemory.Group group, List<String> obstacles) {
+    if (together.services().size() <= 1) {
+      return any -> true;
+    }
+    List<Demand> demands =
+        together.services().stream()
+            .flatMap(
+                service ->
+                    state
+                        .specsOf(service.id())
+                        .filter(spec -> spec.specVersion() == service.bookkeeping().specVersion()))
+            .map(spec -> Demand.of(state, spec))
+            .toList();
+    Predicate<Node> allowed = together.allowed();
+    Predicate<NodeView> takesEach =
+        view ->
+            allowed.test(view.node())
+                && demands.stream().allMatch(demand -> Pipeline.refusal(view, demand).isEmpty());
+    if (state.nodes().stream().map(views).anyMatch(takesEach)) {
+      return takesEach;
+    }
+
+    return view -> {
+      boolean excluded = group.ask(view).isEmpty() && !allowed.test(view.node());
+      if (excluded) {
+        obstacles.add(
+            "no suitable node meets the constraints of %s, which share their data"
+                .formatted(Words.names(together.services().stream().map(Service::name).toList())));
+      }
+      return !excluded;
+    };
   }
 
   private VolumePins inUse() {

@@ -15,6 +15,7 @@ final class Pipeline {
           RunFilter.ABILITY,
           RunFilter.CONSENT,
           new SecretDriverFilter(),
+          new KeptVolumesFilter(),
           new HostPortFilter(),
           new MaxReplicasFilter(),
           new VolumesFilter(),

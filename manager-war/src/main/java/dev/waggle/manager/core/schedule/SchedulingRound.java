@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The scheduler's work in one round: what it has put on each node is seen by what comes later. */
@@ -208,10 +209,9 @@ final class SchedulingRound {
         free.add(task);
       }
     }
-    if (mayBeTied) {
-      group.markTiedToData();
-    }
+
     if (!tied.isEmpty()) {
+      group.markTiedToData();
       placePinned(tied, group);
     }
     if (!free.isEmpty()) {
@@ -227,6 +227,7 @@ final class SchedulingRound {
             .filter(
                 service ->
                     (VolumePins.follows(service) && !data.mounted().isEmpty())
+                        || !task.dataHint().kept().isEmpty()
                         || keepers().contains(service.name()))
             .isPresent();
   }
@@ -288,16 +289,17 @@ final class SchedulingRound {
   }
 
   private void placePinned(List<WaitingTask> tasks, Group group) {
-
-    SpreadRanker.Branch ranked = ranked(group.demand());
+    // Most tasks have their node, and need no ranking of all.
+    Map<Demand, SpreadRanker.Branch> once = new HashMap<>();
+    Supplier<SpreadRanker.Branch> ranked = () -> once.computeIfAbsent(group.demand(), this::ranked);
     for (WaitingTask task : tasks) {
       Optional<String> why =
           pinned()
               .place(
                   task.task(), group, ranked, view -> assign(task, view, group.demand(), ASSIGNED));
       why.ifPresent(text -> refuse(task, group, text));
+      servicesOfDecided.add(group.demand().service());
     }
-    servicesOfDecided.add(group.demand().service());
   }
 
   private SpreadRanker.Branch ranked(Demand demand) {

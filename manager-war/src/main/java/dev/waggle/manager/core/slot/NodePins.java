@@ -1,9 +1,12 @@
 package dev.waggle.manager.core.slot;
 
+import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
 import dev.waggle.model.object.node.PinNote;
+import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
@@ -60,14 +63,27 @@ public final class NodePins {
     return noted(node.withSpec(node.spec().withLabels(labels)), Map.of());
   }
 
-  /** The node after a client's update. An operator may pin a volume before it exists. */
-  public static Node relabelled(Node before, Node after) {
+  /**
+   * The node after a client's update. An operator may pin a volume before it exists. But the pin of
+   * a service that is scaled to 0 was moved, and its data must have come along.
+   */
+  public static Node relabelled(ClusterState state, Node before, Node after) {
     return noted(
         after,
         Labels.pins(after.spec()).stream()
-            .filter(key -> !has(before, key))
+            .filter(key -> !has(before, key) && !isOfStopped(state, key))
             .collect(
                 Collectors.toMap(key -> key, key -> new PinNote(Optional.empty(), true, true))));
+  }
+
+  private static boolean isOfStopped(ClusterState state, String key) {
+    return state.servicesWithPolicies().stream()
+        .map(Service::spec)
+        .filter(spec -> spec.isReplicated() && spec.replicas() == 0)
+        .anyMatch(
+            spec ->
+                AnonymousVolumes.serviceOf(key).equals(spec.name())
+                    || DataClaims.mounted(spec).stream().anyMatch(data -> data.key().equals(key)));
   }
 
   /** Stores the node if the change makes a difference. */

@@ -59,18 +59,21 @@ public record TaskData(ClusterState state, Task task) {
         && AnonymousVolumes.serviceOf(volume).isPresent();
   }
 
+  boolean pinsKept() {
+    return keepsAnonymous(policies(), false)
+        && !policies().volumeRules().sharesAnonymous()
+        && service().map(VolumePins::follows).orElse(true);
+  }
+
   /** What its own labels pin to the node where it starts. */
   public List<LocalData> claimed() {
     Policies policies = policies();
-    boolean pinsKept =
-        keepsAnonymous(policies, false)
-            && !policies.volumeRules().sharesAnonymous()
-            && (policies.pinned() || service().map(VolumePins::follows).orElse(true));
+
     return Stream.concat(
             policies.pinned()
                 ? declared().stream().filter(policies.volumeRules()::covers)
                 : Stream.empty(),
-            pinsKept ? kept().stream() : Stream.<LocalData>empty())
+            pinsKept() ? kept().stream() : Stream.<LocalData>empty())
         .toList();
   }
 

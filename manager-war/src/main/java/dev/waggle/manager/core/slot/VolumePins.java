@@ -101,9 +101,19 @@ public final class VolumePins {
   /** The data that ties the task to a node, or will once it has one. */
   public List<LocalData> ties(Task task) {
     TaskData own = new TaskData(state, task);
-    return own.service()
-        .map(service -> ties(service, own.declared(), task.slot()))
-        .orElseGet(own::claimed);
+    Stream<LocalData> handedOn =
+        task.dataHint().kept().stream()
+            .filter(any -> task.state().isBefore(TaskState.ASSIGNED) && own.pinsKept())
+            .map(LocalData::volume);
+    return Stream.concat(
+            own
+                .service()
+                .map(service -> ties(service, own.declared(), task.slot()))
+                .orElseGet(own::claimed)
+                .stream(),
+            handedOn)
+        .distinct()
+        .toList();
   }
 
   /** The same for a new task in that slot. */
@@ -119,7 +129,7 @@ public final class VolumePins {
                 .filter(
                     data ->
                         follows(service)
-                            && (isPinned(data)
+                            && ((isPinned(data) && !isNamesake(service.spec(), data))
                                 || (policies.pinned() && policies.volumeRules().covers(data)))),
             holders.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
                 .filter(
@@ -128,6 +138,12 @@ public final class VolumePins {
                             && AnonymousVolumes.serviceOf(key).isPresent())
                 .map(LocalData::volume))
         .toList();
+  }
+
+  /** Paths such as {@code /data} recur: one on a node that the spec excludes is not its own. */
+  public boolean isNamesake(ServiceSpec spec, LocalData data) {
+    return data.isBind()
+        && holder(data).filter(DataGroup.allowedFor(List.of(spec)).negate()).isPresent();
   }
 
   /** Whether it has a node, or a pinned service will give it one. */

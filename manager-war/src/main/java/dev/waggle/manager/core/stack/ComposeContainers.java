@@ -3,17 +3,24 @@ package dev.waggle.manager.core.stack;
 import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.dispatch.data.DataReport.DataUser;
 import dev.waggle.dispatch.data.DataReport.UsedMount;
+import dev.waggle.manager.core.data.DataSearch;
 import dev.waggle.manager.core.data.Locator;
 import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.slot.DataGroup;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
+import dev.waggle.model.stack.Note;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,6 +37,10 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
    * @param adopted by {@code SERVICE:TARGET}; those that are found now are added
    */
   ServiceSpec adopt(ServiceSpec spec, Map<String, String> adopted) {
+    Optional<Boolean> keeps = Labels.policies(spec).volumeRules().keepsAnonymous();
+    if (!keeps.orElse(true)) {
+      return spec;
+    }
     String prefix = spec.nameOrEmpty() + ":";
     if (stack.service(spec.nameOrEmpty()).isEmpty()) {
       adopted
@@ -38,7 +49,8 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
               old ->
                   old.getKey().startsWith(prefix)
                       && survey.of(stack.state(), LocalData.volume(old.getValue())).isNowhere());
-      if (VolumePins.isSingle(spec)
+      if (keeps.isPresent()
+          && VolumePins.isSingle(spec)
           && survey.keptBy(spec.nameOrEmpty(), 1).isEmpty()
           && adopted.keySet().stream().noneMatch(key -> key.startsWith(prefix))) {
         anonymousOf(spec).forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
@@ -61,6 +73,37 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
       }
     }
     return with;
+  }
+
+  /** A task cannot wait for anonymous volumes whose names only a silent node knows. */
+  void checkSilence(ServiceSpec spec, List<Note> notes) {
+    List<String> silent =
+        DataSearch.nodesOf(stack.state()).stream()
+            .filter(node -> survey.inventory().silent().containsKey(node.id()))
+            .map(Node::displayName)
+            .toList();
+    if (silent.isEmpty()
+        || !stack.isNew()
+        || !spec.isReplicated()
+        || !VolumePins.isSingle(spec)
+        || !DataLabels.mayBePinned(spec)
+        || spec.labelsOrEmpty().containsKey(Label.VOLUMES_ANONYMOUS.key())) {
+      return;
+    }
+    Optional<List<String>> ofImage = survey.imageVolumes(spec);
+    String text =
+        "no answer from %s, where Compose may have left anonymous volumes of %s. Deploy when all nodes answer, or start with empty ones by the label %s=keep"
+            .formatted(
+                Words.names(silent),
+                stack.shortName(spec.nameOrEmpty()),
+                Label.VOLUMES_ANONYMOUS.key());
+    if (Specs.mounts(spec).stream().anyMatch(AnonymousVolumes::isAnonymous)
+        || ofImage.orElse(List.of()).stream().anyMatch(target -> isUnnamed(spec, target))) {
+      throw refusal(text);
+    }
+    if (ofImage.isEmpty() && Specs.written(List.of(spec)).isEmpty()) {
+      notes.add(Note.warning(text));
+    }
   }
 
   private static boolean isUnnamed(ServiceSpec spec, String target) {
@@ -122,13 +165,9 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
         .forEach(
             (node, report) -> {
               for (DataUser container : report.containers()) {
-                boolean isSame =
-                    container.project().equals(stack.name())
-                        || container.service().equals(stack.shortName(spec.nameOrEmpty()));
+
                 for (UsedMount mount : container.mounts()) {
-                  if (isSame
-                      && container.running()
-                      && container.isOfCompose()
+                  if (isPredecessor(container, node, spec)
                       && mount.writable()
                       && written.contains(LocalData.normalized(mount.source()))) {
                     throw refusal(
@@ -144,6 +183,20 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                 }
               }
             });
+  }
+
+  /** Of another project only on a node that the service may use: elsewhere it has its own disk. */
+  private boolean isPredecessor(DataUser container, NodeId node, ServiceSpec spec) {
+    return container.running()
+        && container.isOfCompose()
+        && (container.project().equals(stack.name())
+            || (container.service().equals(stack.shortName(spec.nameOrEmpty()))
+                && stack
+                    .state()
+                    .nodes()
+                    .get(node)
+                    .filter(DataGroup.allowedFor(List.of(spec)))
+                    .isPresent()));
   }
 
   /** Only its container tells whose an anonymous volume is. */

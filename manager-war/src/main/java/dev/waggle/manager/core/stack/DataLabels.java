@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives services the labels that keep them with their data. What runs pinned stays pinned. */
 final class DataLabels {
@@ -25,6 +26,7 @@ final class DataLabels {
   private final DataSurvey survey;
   private final VolumePins pins;
   private final Set<String> written;
+  private final List<ServiceSpec> all;
 
   /** The sources of each service that can be pinned. */
   private final Map<String, Set<String>> sources = new HashMap<>();
@@ -34,6 +36,7 @@ final class DataLabels {
     this.survey = survey;
     pins = VolumePins.of(stack.state());
     written = Specs.written(all);
+    this.all = all;
     all.stream()
         .filter(DataLabels::mayBePinned)
         .forEach(
@@ -97,16 +100,21 @@ final class DataLabels {
   private boolean needsNode(ServiceSpec spec, LocalData data) {
     Optional<Service> running = mounting(spec, data);
     if (running
-            .filter(old -> old.policies().pinned() && old.policies().volumeRules().covers(data))
-            .isPresent()
-        || pins.holder(data).isPresent()) {
+        .filter(old -> old.policies().pinned() && old.policies().volumeRules().covers(data))
+        .isPresent()) {
+      return true;
+    }
+    if (isOneOfMany(spec, data)) {
+      return false;
+    }
+    if (pins.holder(data).isPresent()) {
       return true;
     }
     Sightings seen =
-        Sightings.of(stack.state(), survey.inventory(), data, node -> DataGroup.allows(spec, node));
+        Sightings.of(stack.state(), survey.inventory(), data, DataGroup.allowedFor(List.of(spec)));
     boolean judgedBefore =
         running.filter(old -> mayBePinned(old.spec())).isPresent() && stack.memory().keepsData();
-    if (seen.shared() || survey.isOneEngine()) {
+    if ((seen.shared() && seen.copies() <= 1) || survey.isOneEngine()) {
       return false;
     }
     if (Specs.overlaps(written, data.source())) {
@@ -123,6 +131,28 @@ final class DataLabels {
         && (seen.copies() == 1 || (seen.copies() == 0 && !seen.silent().isEmpty()));
   }
 
+  /**
+   * Writers that their constraints keep apart, as the members of a cluster, each mean their own.
+   */
+  private boolean isOneOfMany(ServiceSpec spec, LocalData data) {
+    Stream<ServiceSpec> here =
+        all.stream()
+            .filter(
+                other ->
+                    sources.getOrDefault(other.nameOrEmpty(), Set.of()).contains(data.source()));
+    List<ServiceSpec> members =
+        here.filter(
+                other ->
+                    !other.isJob()
+                        && Specs.runAlike(other, spec)
+                        && DataClaims.mounted(other, 1).contains(data))
+            .toList();
+    return DataGroup.areKeptApart(stack.state(), members)
+        || (pins.isNamesake(spec, data)
+            && pins.claims().groupOf(Optional.empty(), List.of(data)).services().stream()
+                .anyMatch(other -> !stack.owns(other.spec().labelsOrEmpty())));
+  }
+
   private Optional<Service> mounting(ServiceSpec spec, LocalData data) {
     return stack
         .service(spec.nameOrEmpty())
@@ -131,14 +161,16 @@ final class DataLabels {
 
   /** Replicas spread unless the data is one slot's, has a node, or is another service's too. */
   private boolean tiesReplicas(ServiceSpec spec, LocalData data) {
+    boolean spreads =
+        mounting(spec, data).filter(running -> !running.policies().pinned()).isPresent();
+    boolean shared =
+        sources.entrySet().stream()
+            .anyMatch(
+                other ->
+                    !other.getKey().equals(spec.nameOrEmpty())
+                        && Specs.overlaps(other.getValue(), data.source()));
     return Specs.overlaps(written, data.source())
-        ? pins.isPinned(data)
-            || !DataClaims.mounted(spec, 1).contains(data)
-            || sources.entrySet().stream()
-                .anyMatch(
-                    other ->
-                        !other.getKey().equals(spec.nameOrEmpty())
-                            && Specs.overlaps(other.getValue(), data.source()))
-        : !data.isBind() && pins.isPinned(data);
+        ? shared || !DataClaims.mounted(spec, 1).contains(data) || (!spreads && pins.isPinned(data))
+        : !data.isBind() && !spreads && (shared || pins.isPinned(data));
   }
 }

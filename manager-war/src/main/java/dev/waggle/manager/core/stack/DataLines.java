@@ -17,6 +17,7 @@ import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan.DataLine;
@@ -111,27 +112,25 @@ final class DataLines {
     Optional<Node> holder = pins.holder(data);
     List<String> tied =
         users.stream()
-            .filter(user -> VolumePins.follows(user) || data.target().isEmpty())
+            .filter(
+                user ->
+                    (VolumePins.follows(user)
+                            && (user.policies().pinned() || !pins.isNamesake(user.spec(), data)))
+                        || data.target().isEmpty())
             .map(user -> after.shortName(user.name()))
             .toList();
-    String stay =
-        tied.isEmpty()
-            ? "it stays"
-            : Words.names(tied) + Words.form(tied.size(), " stays", " stay");
+
     String text;
-    if (holder.isPresent()) {
+    if (holder.isPresent() && !tied.isEmpty()) {
       text =
           onNode(data, holder.get(), seen)
               + "; "
-              + stay
+              + subject(tied, "stay")
               + " there"
               + seen.map(all -> others(all, holder.get())).orElse("");
-    } else if (obstacles.containsKey(data.key())) {
-      text =
-          Words.names(tied)
-              + Words.form(tied.size(), " waits: ", " wait: ")
-              + obstacles.get(data.key());
-    } else if (pins.isPinned(data)) {
+    } else if (obstacles.containsKey(data.key()) && !tied.isEmpty()) {
+      text = subject(tied, "wait") + ": " + obstacles.get(data.key());
+    } else if (pins.isPinned(data) && !tied.isEmpty()) {
       text =
           earlier
                   .holder(data)
@@ -141,7 +140,7 @@ final class DataLines {
                           ? "new and empty"
                           : "has no node yet")
               + "; "
-              + stay
+              + subject(tied, "stay")
               + " where it is first used";
     } else if (seen.filter(Sightings::shared).isPresent()) {
       text = "the nodes share it, so it is not pinned";
@@ -155,6 +154,9 @@ final class DataLines {
         unpinned.add(data.source());
       }
     }
+    if (!pins.isPinned(data)) {
+      users.forEach(user -> overlap(user, data));
+    }
     pinsMore |= pins.isPinned(data) && !earlier.isPinned(data);
     lines.add(
         new DataLine(
@@ -167,6 +169,10 @@ final class DataLines {
     }
   }
 
+  private static String subject(List<String> services, String verb) {
+    return Words.names(services) + " " + Words.form(services.size(), verb + "s", verb);
+  }
+
   private String onNode(LocalData data, Node node, Optional<Sightings> seen) {
     String name = node.displayName();
     if (seen.filter(all -> !all.isOn(node.id()) && !all.silent().containsKey(node.id())).isPresent()
@@ -175,7 +181,9 @@ final class DataLines {
           ? "is gone from " + name + ", and no task starts until it is restored or created"
           : "new and empty on " + name;
     }
-    return (earlier.holder(data).isEmpty() ? "found on " : "on ") + name;
+    return (earlier.holder(data).isEmpty() ? "found on " : "on ")
+        + name
+        + (seen.filter(all -> all.empty().contains(node.id())).isPresent() ? ", empty" : "");
   }
 
   private String others(Sightings seen, Node holder) {
@@ -187,6 +195,18 @@ final class DataLines {
                         && !Objects.equals(seen.filled().get(node), seen.filled().get(holder.id())))
             .toList();
     return nodes.isEmpty() ? "" : "; another copy is on " + Locator.names(after.state(), nodes);
+  }
+
+  private void overlap(Service user, LocalData data) {
+    ServiceSpec spec = user.spec();
+    if (VolumePins.follows(user)
+        && spec.updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
+        && Specs.written(List.of(spec)).contains(data.source())) {
+      note(
+          user,
+          "with start-first its new task writes to %s beside the old one, or to another node's: a database needs stop-first"
+              .formatted(data.shown()));
+    }
   }
 
   /** A volume that the user probably believes to exist. */

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * @param project the name that Compose would give the project by its directory; may be empty text
  */
 public record DataSurvey(DataQuery query, Inventory inventory, String project) {
+  /** Far more than an image has. The names come from workers, and each costs the leader time. */
+  private static final int MAX_KEPT = 50;
+
   public static final DataSurvey NONE =
       new DataSurvey(DataSearch.queryFor(List.of()), Inventory.NONE, "");
 
@@ -95,6 +98,7 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
                 name.startsWith(AnonymousVolumes.prefix(service, slot))
                     && AnonymousVolumes.serviceOf(name).isPresent())
         .distinct()
+        .limit(MAX_KEPT)
         .map(LocalData::volume)
         .toList();
   }

@@ -10,6 +10,8 @@ import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.slot.DataClaims;
 import dev.waggle.manager.core.slot.DataGroup;
+import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -18,6 +20,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.service.DataHint;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.stack.StackPlan;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +52,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
   Map<String, String> pin(List<StackPlan.Change> changes) {
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
+    Function<DataGroup, Location> locator = Locator.over(state, pins, wanted.survey().inventory());
     Map<String, String> obstacles = new HashMap<>();
     Set<String> changed =
         changes.stream()
@@ -55,6 +60,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
             .map(StackPlan.Change::name)
             .collect(Collectors.toSet());
     for (Service service : new Stack(state, before.name()).services()) {
+      refuseTwin(pins, service);
       DataHint hint = DataHint.NONE.withLastNode(onlyCopy(service));
       List<DataGroup> groups =
           DataClaims.slots(service.spec())
@@ -65,7 +71,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
           .flatMap(group -> pins.withoutNode(group.data()).stream())
           .allMatch(wanted.survey()::covers)) {
         for (DataGroup group : groups) {
-          Location location = Locator.locate(state, pins, wanted.survey().inventory(), group);
+          Location location = locator.apply(group);
           location
               .obstacle()
               .ifPresent(why -> group.data().forEach(data -> obstacles.put(data.key(), why)));
@@ -84,17 +90,53 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
     // A task cannot wait for anonymous volumes: only their pins tie it to them.
     if (location instanceof Location.Undecided open
         && (!open.mayPass() || !pins.withoutNode(kept(service, 1)).isEmpty())) {
-      wanted.attempt(
-          "service",
-          service.name(),
-          () ->
-              Verdict.refused(
-                  Rejection.badParameter(
-                      open.why()
-                          + ". If each node may have its own, give the service the label "
-                          + DataAdvice.PER_NODE)));
+      refuse(
+          service,
+          open.why()
+              + ". If each node may have its own, give the service the label "
+              + DataAdvice.PER_NODE);
     }
     location.store(draft, context.wallClock(), pins);
+  }
+
+  /** A service or a stack under a new name would start a second server on the same files. */
+  private void refuseTwin(VolumePins pins, Service service) {
+    if (!wanted.memory().keepsData()
+        || before.service(service.name()).isPresent()
+        || service.spec().replicas() == 0
+        || !service.spec().isReplicated()
+        || service.policies().volumeRules().overlap()) {
+      return;
+    }
+    for (LocalData data : pins.ties(service, 1).stream().filter(LocalData::writable).toList()) {
+      pins.holder(data).stream()
+          .flatMap(node -> draft.state().tasksOn(node.id()).stream())
+          .filter(DesiredState::isWanted)
+          .flatMap(task -> new TaskData(draft.state(), task).service().stream())
+          .map(Service::spec)
+          .filter(
+              other ->
+                  !other.isJob()
+                      && DataClaims.mounted(other, 1).contains(data)
+                      && Specs.runAlike(other, service.spec()))
+          .filter(
+              other -> wanted.services().stream().noneMatch(own -> own.name().equals(other.name())))
+          .findFirst()
+          .ifPresent(
+              twin ->
+                  refuse(
+                      service,
+                      "%s runs the same image on %s, and a second writer can corrupt it. Remove that service first, as --prune does within a stack, or allow both with the label %s=%s"
+                          .formatted(
+                              twin.nameOrEmpty(),
+                              data.shown(),
+                              Label.VOLUMES.key(),
+                              VolumeRules.OVERLAP)));
+    }
+  }
+
+  private void refuse(Service service, String why) {
+    wanted.attempt("service", service.name(), () -> Verdict.refused(Rejection.badParameter(why)));
   }
 
   private DataGroup groupOf(VolumePins pins, Service service, long slot) {

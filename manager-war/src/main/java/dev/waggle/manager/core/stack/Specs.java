@@ -6,6 +6,7 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.validation.ImageReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,11 @@ final class Specs {
 
   static String image(ServiceSpec spec) {
     return spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+  }
+
+  /** Whether both have the same image, in whatever version. */
+  static boolean runAlike(ServiceSpec one, ServiceSpec other) {
+    return ImageReference.repository(image(one)).equals(ImageReference.repository(image(other)));
   }
 
   /** The sources to which one of the services writes. */

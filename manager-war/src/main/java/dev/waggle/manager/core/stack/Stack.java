@@ -16,6 +16,7 @@ import dev.waggle.model.object.Secret;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.network.NetworkSpec;
@@ -113,14 +114,24 @@ public record Stack(ClusterState state, String name) {
         .orElse(StackMemory.NONE);
   }
 
+  boolean isNew() {
+    return !state.hasStack(name) && removed().isEmpty();
+  }
+
   /** Those of a deploy in that dialect that asks for none. */
   public int rules(Dialect dialect) {
-    boolean isNew = !state.hasStack(name) && removed().isEmpty();
+
     // The only manager runs this code, though it may not have reported its version yet.
     boolean possible =
         Features.isAvailable(state, Feature.LOCAL_DATA)
             || state.nodes().stream().filter(Node::mayLead).count() == 1;
-    return isNew && possible && dialect == Dialect.COMPOSE
+    // An older worker would get no task, and new data would wait for its answer.
+    boolean upgraded =
+        state.nodes().stream()
+            .allMatch(
+                node ->
+                    node.supports(Feature.LOCAL_DATA) || node.status().state() != NodeState.READY);
+    return isNew() && possible && upgraded && dialect == Dialect.COMPOSE
         ? StackMemory.DATA_STAYS
         : memory().rules();
   }

@@ -31,13 +31,10 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
     Map<String, String> adopted = new TreeMap<>(stack.memory().volumes());
     ComposeContainers compose = new ComposeContainers(stack, first);
     if (keepsData) {
+      specs.forEach(spec -> compose.checkSilence(spec, notes));
       specs.replaceAll(spec -> DataLabels.keepingAnonymous(stack, first, spec));
-      specs.replaceAll(
-          spec ->
-              Labels.policies(spec).volumeRules().keepsAnonymous().orElse(false)
-                  ? compose.adopt(spec, adopted)
-                  : spec);
     }
+    specs.replaceAll(spec -> compose.adopt(spec, adopted));
     specs.stream()
         .filter(spec -> !Labels.policies(spec).volumeRules().perNode())
         .forEach(compose::refuseWriters);

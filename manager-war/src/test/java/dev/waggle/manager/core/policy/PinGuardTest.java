@@ -7,6 +7,7 @@ import static dev.waggle.manager.core.policy.Specs.startingFirst;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.data.DataAdvice;
 import dev.waggle.manager.core.data.Disks;
 import dev.waggle.manager.core.node.NodeCommands;
@@ -224,5 +225,38 @@ class PinGuardTest {
     world.pass(200);
     assertThat(world.nodesOf("db")).doesNotContain("n3");
     assertThat(world.explain("db")).contains("its tasks stay: it has data in its image's VOLUME");
+  }
+
+  @Test
+  void a_pin_that_was_moved_expects_its_data() {
+    run(DB);
+    run(DB.withReplicas(0));
+    world.label("n1", Map.of());
+    world.label("n3", PIN);
+    world.deploy(DB);
+    assertThat(expectedByNewest()).containsExactly("data");
+  }
+
+  @Test
+  void an_update_that_drops_the_mount_is_warned() {
+    disks.fill("data", "n1");
+    run(DB);
+    run(spec(service("db").replicas(1)));
+    assertThat(ServiceWarnings.ofStored(world.state(), world.stored("db"), DB))
+        .singleElement()
+        .asString()
+        .contains("no longer mounts the pinned volume data");
+  }
+
+  @Test
+  void a_last_node_that_starts_no_task_is_given_up() {
+    run(spec(mounting(service("db").replicas(1), "data")));
+    world.hang(task -> task.nodeId().equals(Optional.of(world.node("n1").id())));
+    for (int i = 0; i < 5; i++) {
+      world.end(
+          world.tasks("db").stream().filter(DesiredState::isWanted).toList(), TaskState.FAILED);
+      run();
+    }
+    assertThat(world.nodesOf("db")).containsExactly("n2");
   }
 }

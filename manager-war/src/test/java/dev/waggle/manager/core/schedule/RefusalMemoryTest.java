@@ -122,6 +122,7 @@ class RefusalMemoryTest {
             List.of(),
             demand().placement(),
             Optional.empty(),
+            false,
             false);
     assertThat(memory.of(SPEC, less).isRefusedBy(nodeId("n1"))).isFalse();
   }

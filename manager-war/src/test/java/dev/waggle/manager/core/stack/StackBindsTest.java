@@ -134,4 +134,15 @@ class StackBindsTest extends MovedProject {
     disks.fill("/srv/db", nodesOf("db").get(0));
     assertThat(deploy(db("/srv/db:/db"), app).changes()).isEmpty();
   }
+
+  @Test
+  void the_same_path_on_a_node_of_its_own_is_other_data() {
+    String db =
+        db("/data:/db")
+            .replace("]}", "], deploy: {placement: {constraints: [node.hostname==%s]}}}");
+    shop.submit(shop.command("blog", shop.request("services: {" + db.formatted("n1") + "}")));
+    world.pass(3);
+    deploy(db.formatted("n2"));
+    assertThat(nodesOf("db")).containsExactly("n2");
+  }
 }

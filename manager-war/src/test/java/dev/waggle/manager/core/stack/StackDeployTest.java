@@ -291,7 +291,7 @@ class StackDeployTest {
 
   @Test
   void the_first_revision_waits_for_all_managers_and_raises_the_format() {
-    shop.rules = Optional.of(1);
+
     Node worker = world.state().nodes().iterator().next();
     world.change(
         draft -> draft.put(worker.withSpec(worker.spec().withRole(Optional.of("manager")))));
@@ -353,7 +353,7 @@ class StackDeployTest {
 
   /** Returns the file of a pinned service whose label has no effect. */
   private String asAnOlderLeaderStoresIt(int replicas) {
-    shop.rules = Optional.of(1);
+
     String file =
         """
         services:

@@ -279,7 +279,7 @@ class StackRollbackTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "dev.waggle.cron: manual"})
   void a_job_stays_with_its_volume(String schedule) {
-    shop.rules = Optional.of(1);
+
     String file =
         """
         services:

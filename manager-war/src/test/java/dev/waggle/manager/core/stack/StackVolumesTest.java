@@ -7,18 +7,22 @@ import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.data.Disks;
 import dev.waggle.manager.core.decision.Features;
+import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.slot.VolumePins;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.Availability;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class StackVolumesTest extends MovedProject {
@@ -85,11 +89,11 @@ class StackVolumesTest extends MovedProject {
   void a_silent_node_is_awaited() {
     disks.fill("shop_data", "n3");
     disks.silent.add("n3");
-    assertThat(data(deploy(DB)))
+    assertThat(data(deploy(DB.replace("]}", "], environment: [A=shop_data]}"))))
         .singleElement()
         .asString()
         .contains("db waits", "n3 does not answer");
-    assertThat(shop.status().services().get(0).text()).contains("docker node update");
+    assertThat(shop.status().services().get(0).text()).contains("dev.waggle.volume.shop_data=here");
     disks.silent.clear();
     disks.settle(world);
     assertThat(nodesOf("db")).containsExactly("n3");
@@ -213,5 +217,85 @@ class StackVolumesTest extends MovedProject {
     world.change(draft -> shop.stack().revisions().forEach(draft::remove));
     remove();
     assertThat(deploy(DB).dialect()).isEqualTo(Dialect.DOCKER);
+  }
+
+  @Test
+  void a_renamed_database_is_no_second_writer() {
+    deploy(DB);
+    assertThatThrownBy(() -> deploy(DB.replaceFirst("db", "postgres")))
+        .hasMessageContainingAll("shop_db runs the same image", "--prune");
+  }
+
+  @Test
+  void members_that_their_constraints_keep_apart_each_have_their_own() {
+    assertThatThrownBy(() -> deploy(on("n1"), on("n2").replace("db:", "backup:")))
+        .hasMessageContaining("no node meets the placement constraints of all");
+    deploy(on("n1"), on("n2").replaceFirst("db", "second"));
+    assertThat(nodesOf("second")).containsExactly("n2");
+  }
+
+  @Test
+  void a_task_that_waits_searches_again_when_its_pin_is_removed() {
+    disks.fill("shop_data", "n1");
+    deploy(DB);
+    world.set("n1", Availability.DRAIN);
+    deploy(DB.replace("db:1", "db:2"));
+    disks.of("n1").clear();
+    disks.fill("shop_data", "n3");
+    world.label("n1", Map.of());
+    disks.settle(world);
+    assertThat(nodesOf("db")).containsExactly("n3");
+  }
+
+  @Test
+  void an_images_volume_is_found_on_a_machine_that_has_joined_anew() {
+    deploy("db: {image: db}");
+    Disks.report(world, "shop_db", task -> KEPT);
+    world.set("n1", NodeState.DOWN);
+    disks.fill(KEPT, "n3");
+    world.submit(NodeCommands.remove("n1", true));
+    disks.settle(world);
+    assertThat(nodesOf("db")).containsExactly("n3");
+  }
+
+  @Test
+  void a_silent_node_may_have_anonymous_volumes_of_compose() {
+    disks.silent.add("n3");
+    assertThatThrownBy(() -> deploy("db: {image: db, volumes: [/db]}"))
+        .hasMessageContainingAll("no answer from n3", "volumes.anonymous=keep");
+    deploy(
+        "db: {image: db, volumes: [/db], deploy: {labels: [dev.waggle.volumes.anonymous=keep]}}");
+    assertThat(nodesOf("db")).hasSize(1);
+  }
+
+  @Test
+  void readers_of_one_copy_have_an_empty_plan_the_second_time() {
+    disks.fill("old", "n2");
+    String[] readers = {
+      "admin: {image: a, volumes: ['old:/o:ro']}",
+      "web: {image: w, volumes: ['old:/o:ro'], scale: 2}"
+    };
+    deploy(readers);
+    assertThat(deploy(readers).changes()).isEmpty();
+    assertThat(nodesOf("web")).containsExactly("n2", "n2");
+  }
+
+  @Test
+  void the_first_task_chooses_a_node_that_suits_the_others() {
+    world.label("n3", Map.of("dev.waggle.privileged", "allow"));
+    deploy(DB, "worker: {image: w, volumes: ['data:/d'], privileged: true, depends_on: [db]}");
+    assertThat(nodesOf("db")).containsExactly("n3");
+  }
+
+  @Test
+  void an_older_worker_keeps_the_old_rules_the_default_and_gets_no_task_of_the_new() {
+    Node old = world.node("n1");
+    world.change(
+        draft ->
+            draft.put(old.withBookkeeping(old.bookkeeping().withReadsFormat(OptionalLong.of(5)))));
+    assertThat(shop.stack().rules(Dialect.COMPOSE)).isEqualTo(1);
+    shop.rules = Optional.of(2);
+    deploy("web: {image: w, scale: 3}");
+    assertThat(nodesOf("web")).hasSize(3).doesNotContain("n1");
   }
 }

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -54,7 +55,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
             dialect,
             all.source(),
             Sources.of(all.source(), all.secrets()),
-            stack.memory().directories().keySet()));
+            stack.dialect() == Dialect.COMPOSE ? stack.memory().directories().keySet() : Set.of()));
   }
 
   /** The body of the 400, if the files are refused. */
@@ -108,6 +109,22 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
           Note.info(
               "the stack had the dialect docker before it was removed, which may read passwords in env files otherwise: --dialect docker keeps that"));
     }
+    loaded.binds().stream()
+        .filter(
+            bind ->
+                dialect == Dialect.COMPOSE
+                    && bind.relative()
+                        .filter(stack.memory().directories()::containsKey)
+                        .map(request.files()::get)
+                        .filter(file -> file.size() > 0)
+                        .isPresent())
+        .forEach(
+            bind ->
+                notes.add(
+                    bind.place()
+                        .saying(
+                            Note.Level.INFO,
+                            "stays a bind, because tasks may have written it: add ro to send this file as a config")));
     Rehearsals.notice(stack.state()).map(Note::warning).ifPresent(notes::add);
     Wanted wanted =
         new Wanted(

@@ -7,6 +7,7 @@ import dev.waggle.manager.core.schedule.SpreadRanker;
 import dev.waggle.manager.core.slot.DataClaims;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.GenericResource;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The {@code Warnings} of the answer to a service's creation or update. */
 public final class ServiceWarnings {
@@ -76,8 +78,12 @@ public final class ServiceWarnings {
     AutoscaleReport.ofIgnoredCount(updated, sent).ifPresent(ignored::add);
     PolicyWarnings.ofLabels(updated).forEach(ignored::add);
     if (updated.policies().volumes().isPresent()
-        || !DataClaims.mounted(updated.spec(), 1).isEmpty()) {
-      new DataAdvice(state, VolumePins.of(state), updated).ofSpec().forEach(ignored::add);
+        || Stream.concat(Stream.of(updated.spec()), updated.previousSpec().stream())
+            .anyMatch(spec -> !DataClaims.mounted(spec, 1).isEmpty())) {
+      DataAdvice advice = new DataAdvice(state, VolumePins.of(state), updated);
+      Stream.concat(advice.ofSpec().stream(), advice.leftBehind().stream())
+          .map(Printable::line)
+          .forEach(ignored::add);
     }
     return ignored.warnings();
   }
