@@ -5,6 +5,7 @@ import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.DirtyPlaces;
+import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
@@ -33,6 +34,12 @@ public final class TaskReaper implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
+    // Nobody waits any more for an evicted task on a node that is lost.
+    draft.changedNodes().stream()
+        .filter(node -> NodeStanding.isLost(draft.state(), node))
+        .flatMap(node -> draft.state().tasksOn(node).stream())
+        .filter(RestartRule::isEndAwaited)
+        .forEach(draft::markDirty);
     for (ServiceId service : draft.dirtyServices()) {
       DirtyPlaces.tasks(draft, service).stream()
           .filter(task -> isRemovable(draft.state(), task))
