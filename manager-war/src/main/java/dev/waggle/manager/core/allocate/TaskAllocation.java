@@ -6,7 +6,6 @@ import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.restart.Orphaning;
-import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
@@ -49,7 +48,8 @@ record TaskAllocation(
         && !task.desiredState().isAfter(TaskState.COMPLETE)) {
       return draft.state().specOf(task).flatMap(spec -> attach(task, spec, ofService));
     }
-    if (task.networksAttachments().isPresent() && !mayRun(task)) {
+    if (task.networksAttachments().isPresent()
+        && !Orphaning.mayHaveContainer(draft.state(), task, context.clusterMillis())) {
       draft.put(released(task));
     } else if (task.nodeId().filter(node -> isDown(draft.state(), node)).isPresent()) {
       draft.put(with(task, task.attachmentsOrEmpty().stream().map(this::whileDown).toList()));
@@ -77,18 +77,6 @@ record TaskAllocation(
             List.of(),
             on.aliases(),
             on.driverOpts());
-  }
-
-  /** On a node that is Down it may, until the node says otherwise or is given up. */
-  private boolean mayRun(Task task) {
-    if (!task.state().isTerminal()) {
-      return !task.state().isBefore(TaskState.ASSIGNED);
-    }
-    return RestartRule.isEndAwaited(task)
-        && task.nodeId()
-            .flatMap(draft.state().nodes()::get)
-            .filter(node -> Orphaning.instants(node).allMatch(at -> at > context.clusterMillis()))
-            .isPresent();
   }
 
   private static Task released(Task task) {

@@ -2,10 +2,10 @@ package dev.waggle.manager.core.reap;
 
 import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.DirtyPlaces;
-import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
@@ -34,27 +34,23 @@ public final class TaskReaper implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    // Nobody waits any more for an evicted task on a node that is lost.
-    draft.changedNodes().stream()
-        .filter(node -> NodeStanding.isLost(draft.state(), node))
-        .flatMap(node -> draft.state().tasksOn(node).stream())
-        .filter(RestartRule::isEndAwaited)
-        .forEach(draft::markDirty);
+    long now = context.clusterMillis();
     for (ServiceId service : draft.dirtyServices()) {
       DirtyPlaces.tasks(draft, service).stream()
-          .filter(task -> isRemovable(draft.state(), task))
+          .filter(task -> isRemovable(draft.state(), task, now))
           .forEach(draft::remove);
       Optional<UpdateRun> run = runOf(draft.state(), service);
       draft.state().services().get(service).stream()
           .flatMap(found -> DirtyPlaces.withHistory(draft, found).values().stream())
           .filter(slot -> slot.size() > 1)
-          .forEach(slot -> trim(draft, slot, run));
+          .forEach(slot -> trim(draft, slot, run, now));
       unusedSpecs(draft.state(), service).forEach(draft::remove);
     }
   }
 
-  private static boolean isRemovable(ClusterState state, Task task) {
-    return task.desiredState() == TaskState.REMOVE && (neverRan(task) || hasEnded(state, task));
+  private static boolean isRemovable(ClusterState state, Task task, long now) {
+    return task.desiredState() == TaskState.REMOVE
+        && (neverRan(task) || hasEnded(state, task, now));
   }
 
   private static boolean neverRan(Task task) {
@@ -62,15 +58,15 @@ public final class TaskReaper implements Decider {
   }
 
   /** An evicted task counts as ended at once, but its successor waits for its container. */
-  private static boolean hasEnded(ClusterState state, Task task) {
-    return task.state().isTerminal() && !RestartRule.mayStillRun(state, task);
+  private static boolean hasEnded(ClusterState state, Task task, long now) {
+    return task.state().isTerminal() && !Orphaning.mayHaveContainer(state, task, now);
   }
 
   private static Optional<UpdateRun> runOf(ClusterState state, ServiceId service) {
     return state.services().get(service).flatMap(found -> found.bookkeeping().updateRun());
   }
 
-  private static void trim(Draft draft, List<Task> slot, Optional<UpdateRun> run) {
+  private static void trim(Draft draft, List<Task> slot, Optional<UpdateRun> run, long now) {
     Task newest =
         slot.stream()
             .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
@@ -83,7 +79,8 @@ public final class TaskReaper implements Decider {
           .filter(task -> !settles(task, newest))
           .filter(
               task ->
-                  hasEnded(draft.state(), task) || (neverRan(task) && !DesiredState.isWanted(task)))
+                  hasEnded(draft.state(), task, now)
+                      || (neverRan(task) && !DesiredState.isWanted(task)))
           .sorted(OLDEST_FIRST)
           .limit(slot.size() - limit)
           .forEach(draft::remove);

@@ -37,6 +37,16 @@ public final class Orphaning implements Decider {
     }
   }
 
+  /** Whether it may run. On a Down node it may, until the node says otherwise or is given up. */
+  public static boolean mayHaveContainer(ClusterState state, Task task, long nowMillis) {
+    return mayRun(task)
+        || (RestartRule.isEndAwaited(task)
+            && task.nodeId()
+                .flatMap(state.nodes()::get)
+                .filter(node -> instants(node).allMatch(at -> at > nowMillis))
+                .isPresent());
+  }
+
   private static boolean mayRun(Task task) {
     return !task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal();
   }

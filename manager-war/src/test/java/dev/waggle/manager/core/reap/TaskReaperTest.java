@@ -13,6 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters.Part;
 import dev.waggle.manager.core.TaskFixture;
+import dev.waggle.manager.core.restart.Orphaning;
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.object.RetainedSpec;
@@ -79,6 +81,26 @@ class TaskReaperTest {
                 ended("c", 10),
                 running("z", 40)))
         .containsExactly("a", "z");
+  }
+
+  @Test
+  void an_evicted_task_stays_until_its_down_node_is_given_up() {
+    for (TaskState desired : List.of(TaskState.SHUTDOWN, TaskState.REMOVE)) {
+      ClusterState state =
+          clusterWith(
+              cluster().historyLimit(0),
+              service("web"),
+              node("n1").downSince(500),
+              ended("a", 10)
+                  .observed(TaskState.REJECTED)
+                  .message(RestartRule.EVICTED)
+                  .desired(desired)
+                  .toldToStopAt(20),
+              running("z", 40));
+      assertThat(left(state)).containsExactly("a", "z");
+      Draft later = decided(new TaskReaper(), state, at(500 + Orphaning.PATIENCE.toMillis()));
+      assertThat(later.state().tasks().stream()).hasSize(1);
+    }
   }
 
   @Test
