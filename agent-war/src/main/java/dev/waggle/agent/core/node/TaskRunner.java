@@ -44,7 +44,13 @@ final class TaskRunner {
 
   /** A task that this node did not have; its state is what the managers know of it. */
   static TaskRunner begin(AssignedTask assigned) {
-    return new TaskRunner(new LocalTask(assigned, assigned.task().status(), false));
+    TaskStatus known = assigned.task().status();
+    // The managers reject a task that they evict, and take this node's word for its end.
+    boolean mayRun =
+        known.state() == TaskState.REJECTED
+            && !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
+    return new TaskRunner(
+        new LocalTask(assigned, mayRun ? known.withState(TaskState.RUNNING) : known, false));
   }
 
   LocalTask task() {

@@ -97,6 +97,19 @@ class NodeTasksTest {
   }
 
   @Test
+  void an_evicted_task_whose_file_is_lost_has_ended_only_after_its_stop() {
+    AssignedTask told = assigned(1, TaskState.SHUTDOWN);
+    TaskStatus evicted = told.task().status().withState(TaskState.REJECTED);
+    assertThat(begun(set(told.withTask(told.task().withStatus(evicted)))))
+        .containsExactly(new TaskAction.Stop());
+    node.sessionStarted();
+    assertThat(node.outbox().batch(10)).noneMatch(update -> update.status().state().isTerminal());
+
+    finish(new TaskAction.Stop(), StepOutcome.done(ContainerView.exited("c1", 0)));
+    assertThat(status().state()).isEqualTo(TaskState.SHUTDOWN);
+  }
+
+  @Test
   void what_a_task_passes_through_waits_for_company_and_what_it_comes_to_does_not() {
     set(assigned(1, TaskState.RUNNING));
     finish(new TaskAction.Accept(), StepOutcome.done());
