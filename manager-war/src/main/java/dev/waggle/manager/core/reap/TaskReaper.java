@@ -6,6 +6,7 @@ import dev.waggle.manager.core.restart.Orphaning;
 import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.slot.DirtyPlaces;
+import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
@@ -34,6 +35,12 @@ public final class TaskReaper implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
+    // Nobody waits any more for an evicted task on a node that is removed or given up.
+    draft.changedNodes().stream()
+        .filter(node -> NodeStanding.isLost(draft.state(), node))
+        .flatMap(node -> draft.state().tasksOn(node).stream())
+        .filter(RestartRule::isEndAwaited)
+        .forEach(draft::markDirty);
     long now = context.clusterMillis();
     for (ServiceId service : draft.dirtyServices()) {
       DirtyPlaces.tasks(draft, service).stream()
