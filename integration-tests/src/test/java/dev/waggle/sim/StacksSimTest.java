@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.manager.adapter.host.LocalHost;
 import dev.waggle.manager.adapter.rest.stack.LogCodec;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.core.data.Inventory;
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.payload.StackPayloads;
@@ -112,7 +113,8 @@ class StacksSimTest {
             DeployRequest.of(source)
                 .withPrune(true)
                 .withResolveImage(Optional.of(DeployRequest.ResolveImage.NEVER)))
-        .command(new LocalHost(Optional.empty(), "sim", Path.of("")));
+        .command(
+            new LocalHost(Optional.empty(), "sim", Path.of("")), (nodes, query) -> Inventory.NONE);
   }
 
   private record Whole(Simulation world) implements PolicyCheck {
