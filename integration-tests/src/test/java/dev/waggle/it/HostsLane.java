@@ -9,11 +9,18 @@ import org.junit.platform.suite.api.Suite;
  * cores. {@link OthersLane} runs beside it. {@link ChosenSuites} picks the ITs of each lane.
  */
 @Suite(failIfNoTests = false)
-@SelectPackages({HostsLane.CHAOS, HostsLane.CLIENTS, HostsLane.COMPAT, HostsLane.GOLDEN})
+@SelectPackages({
+  HostsLane.CHAOS,
+  HostsLane.CLIENTS,
+  HostsLane.COMPAT,
+  HostsLane.DATA,
+  HostsLane.GOLDEN
+})
 @IncludeClassNamePatterns(".*IT")
 class HostsLane {
   static final String CHAOS = "dev.waggle.it.chaos";
   static final String CLIENTS = "dev.waggle.it.clients";
   static final String COMPAT = "dev.waggle.it.compat";
+  static final String DATA = "dev.waggle.it.data";
   static final String GOLDEN = "dev.waggle.it.golden";
 }

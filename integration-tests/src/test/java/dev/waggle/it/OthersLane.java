@@ -16,6 +16,7 @@ import org.junit.platform.suite.api.Suite;
   HostsLane.CHAOS,
   HostsLane.CLIENTS,
   HostsLane.COMPAT,
+  HostsLane.DATA,
   HostsLane.GOLDEN,
   ManagersLane.MANAGER
 })
