@@ -44,6 +44,8 @@ class ReleasedSchemaTest {
           "node.ToldRole",
           "dispatch.AgentMessage",
           "dispatch.ManagerMessage",
+          "dispatch.data.DataQuery",
+          "dispatch.data.DataReport",
           "dispatch.lean.LeanTable",
           "dispatch.NodeIdentity",
           "dispatch.JoinRequest",
