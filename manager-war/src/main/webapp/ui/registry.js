@@ -7,6 +7,7 @@ import { configsPage, secretsPage } from "./pages/payloads.js";
 import { servicesPage } from "./pages/services.js";
 import { settingsPage } from "./pages/settings.js";
 import { stacksPage } from "./pages/stacks.js";
+import { volumesPage } from "./pages/volumes.js";
 import { usagePage } from "./usage/ranking.js";
 
 /** @typedef {import("./router.js").Route} Route */
@@ -23,6 +24,7 @@ export const PAGES = [
   { path: "nodes", title: "Nodes", icon: "server", count: "Nodes", draw: nodesPage },
   { path: "stacks", title: "Stacks", icon: "layers", count: "Stacks", draw: stacksPage },
   { path: "networks", title: "Networks", icon: "network", count: "Networks", draw: networksPage },
+  { path: "volumes", title: "Volumes", icon: "database", role: "administrator", draw: volumesPage },
   { path: "secrets", title: "Secrets", icon: "key-round", count: "Secrets", draw: secretsPage },
   { path: "configs", title: "Configs", icon: "file-text", count: "Configs", draw: configsPage },
   { path: "usage", title: "Usage", icon: "chart-line", draw: usagePage },

@@ -8,12 +8,17 @@ import { number, text, visible } from "./text.js";
 /** The first names of a longer list. @typedef {import("../types.js").Row<"networks">["Services"]} Some */
 
 /** Links to the first few services. @param {Some} some @param {string} none */
-export function serviceLinks({ Total, Names }, none) {
-  if (!Total) return html`<span class="muted">${none}</span>`;
+export const serviceLinks = (some, none) =>
+  some.Total
+    ? nameList(some, (name) => href(["services", name]))
+    : html`<span class="muted">${none}</span>`;
+
+/** The first few names. @param {Some} some @param {(name: string) => string} [address] makes them links */
+export function nameList({ Total, Names }, address) {
   const shown = Names.slice(0, 3);
   const more = Total - shown.length;
   return html`<span title=${visible(Names.join(", "))}>
-    ${shown.map((name, i) => html`${i ? ", " : ""}<a href=${href(["services", name])}>${text(name)}</a>`)}
+    ${shown.map((name, i) => [i ? ", " : "", address ? html`<a href=${address(name)}>${text(name)}</a>` : text(name)])}
     ${more ? html`<span class="muted">and ${number(more)} more</span>` : nothing}
   </span>`;
 }

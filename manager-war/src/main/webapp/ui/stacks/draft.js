@@ -158,7 +158,8 @@ export class Draft {
         .filter((entry) => this.keeps(entry))
         .map(({ Kind, Name }) => ({ Kind, Name })),
       Profiles: Profiles.split(/[\s,]+/).filter(Boolean),
-      Dialect,
+      // Without one the manager chooses: a removed stack keeps its own.
+      Dialect: Dialect || undefined,
       Prune: !!Prune,
       Message,
     };

@@ -107,6 +107,7 @@ const OPTIONS = [
     label: "Read the files like",
     type: "select",
     options: [
+      ["", "before (new: docker compose)"],
       ["compose", "docker compose"],
       ["docker", "docker stack deploy"],
     ],

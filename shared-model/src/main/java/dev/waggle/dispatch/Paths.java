@@ -65,6 +65,7 @@ public final class Paths {
   public static final String EXPLAIN_SERVICE = V1 + "/services/{id}/explain";
   public static final String COMPOSE_OF_SERVICE = V1 + "/services/{id}/compose";
   public static final String REBALANCE = V1 + "/rebalance";
+  public static final String LOCAL_VOLUMES = V1 + "/local-volumes";
   public static final String USAGE = V1 + "/usage";
   public static final String VIEW = V1 + "/view";
 

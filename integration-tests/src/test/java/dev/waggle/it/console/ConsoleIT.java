@@ -100,6 +100,14 @@ class ConsoleIT {
   }
 
   @Nested
+  @Order(4)
+  class Volumes extends VolumeScenes {
+    Volumes() {
+      super(shop());
+    }
+  }
+
+  @Nested
   @Order(5)
   class Stacks extends StackScenes {
     Stacks() {

@@ -1,7 +1,6 @@
 package dev.waggle.it.console;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A job with a schedule, a service that waits for it, a pin, and the settings of policies. */
@@ -61,12 +60,7 @@ abstract class PolicyScenes {
 
   @Test
   void a_node_shows_its_pins_and_an_administrator_turns_the_clean_up_on() {
-    JsonNode node = shop.swarm.get("/nodes/waggle-2");
-    ((ObjectNode) node.path("Spec")).putObject("Labels").put("dev.waggle.volume.shop_data", "here");
-    shop.swarm.send(
-        "POST",
-        "/nodes/waggle-2/update?version=" + node.at("/Version/Index"),
-        node.path("Spec").toString());
+    shop.label("waggle-2", Map.of("dev.waggle.volume.shop_data", "here"));
     shop.signIn("anna", "administrator");
     browser.visit("nodes/waggle-2");
     browser.shows(".figures", "Pinned volumes", "shop_data");

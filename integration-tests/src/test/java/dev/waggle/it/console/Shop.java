@@ -3,10 +3,12 @@ package dev.waggle.it.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.StreamSupport;
 
 /** A small shop on a swarm, and a browser in which its administrator anna is signed in. */
@@ -35,6 +37,16 @@ final class Shop implements AutoCloseable {
   void signIn(String name, String role) {
     browser.open(swarm.link(1, name, role));
     browser.shows("#who", name);
+  }
+
+  /** Replaces the node's labels. */
+  void label(String name, Map<String, String> labels) {
+    JsonNode node = swarm.get("/nodes/" + name);
+    labels.forEach(((ObjectNode) node.path("Spec")).putObject("Labels")::put);
+    swarm.send(
+        "POST",
+        "/nodes/" + name + "/update?version=" + node.at("/Version/Index"),
+        node.path("Spec").toString());
   }
 
   void deploy() {

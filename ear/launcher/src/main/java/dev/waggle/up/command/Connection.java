@@ -1,5 +1,7 @@
 package dev.waggle.up.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.HttpAnswer;
@@ -45,6 +47,22 @@ public interface Connection extends AutoCloseable {
             .map(json -> EngineJson.api().fromJson(json, Product.class).platform().name())
             .filter(product -> !product.equals("Waggle"))
             .isPresent();
+  }
+
+  /** The answer to a GET of one of Waggle's own routes. */
+  default String fromLeader(String path) throws Failure {
+    // Longer than a manager waits for a leader, so that its own reason arrives.
+    Duration limit = Duration.ofMinutes(1);
+    try {
+      HttpAnswer answer = send("GET", path, "", limit);
+      if (answer.isSuccess()) {
+        return new String(answer.body(), UTF_8);
+      }
+      DockerClient.ErrorResponse error = DockerClient.error(answer);
+      throw isForeign(error, limit) ? new Failure(notWaggle()) : Failure.of(error);
+    } catch (IOException e) {
+      throw unreachable(e);
+    }
   }
 
   default String notWaggle() {

@@ -1,19 +1,13 @@
 package dev.waggle.up.top;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.usage.UsageAnswer;
 import dev.waggle.model.usage.UsageReport;
-import dev.waggle.node.HttpAnswer;
-import dev.waggle.up.DockerClient;
 import dev.waggle.up.command.Connection;
 import dev.waggle.up.command.Failure;
 import dev.waggle.up.command.Invocation;
 import dev.waggle.up.command.Terminal;
-import java.io.IOException;
-import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +17,6 @@ import java.util.function.BooleanSupplier;
 
 /** Runs {@code waggle top}. */
 public final class TopCommand {
-  /** Longer than a manager waits for a leader, so that its own reason arrives. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
   private final TopLine line;
   private final Connection connection;
   private final Terminal terminal;
@@ -80,7 +71,7 @@ public final class TopCommand {
 
   private void show() throws Failure {
     try {
-      String json = ask();
+      String json = connection.fromLeader(line.path());
       UsageAnswer usage = EngineJson.api().fromJson(json, UsageAnswer.class);
       if (line.json) {
         terminal.printDocument(json);
@@ -91,20 +82,7 @@ public final class TopCommand {
       }
     } catch (MalformedJsonException e) {
       throw Failure.of(e);
-    } catch (IOException e) {
-      throw connection.unreachable(e);
     }
-  }
-
-  private String ask() throws IOException, Failure {
-    HttpAnswer answer = connection.send("GET", line.path(), "", TIMEOUT);
-    if (answer.isSuccess()) {
-      return new String(answer.body(), UTF_8);
-    }
-    DockerClient.ErrorResponse error = DockerClient.error(answer);
-    throw connection.isForeign(error, TIMEOUT)
-        ? new Failure(connection.notWaggle())
-        : Failure.of(error);
   }
 
   private void draw(UsageAnswer usage) {

@@ -7,13 +7,12 @@ import dev.waggle.model.usage.UsageAnswer.ServiceUsage;
 import dev.waggle.model.usage.UsageAnswer.TaskUsage;
 import dev.waggle.model.usage.UsageFigure;
 import dev.waggle.model.usage.UsageHint;
+import dev.waggle.up.command.Columns;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The tables of {@code waggle top}, and the hints below them. */
@@ -120,22 +119,10 @@ final class TopText {
 
   /** The first {@code names} columns are aligned left. Left out if it has no rows. */
   private void table(String heading, int names, Stream<List<String>> body) {
-    List<List<String>> rows = Stream.concat(Stream.of(List.of(heading.split(" "))), body).toList();
-    if (rows.size() == 1) {
-      return;
+    List<String> rows = Columns.of(heading, names, body);
+    if (!rows.isEmpty()) {
+      paragraph(rows.toArray(String[]::new));
     }
-    String format =
-        IntStream.range(0, rows.get(0).size())
-            .mapToObj(column -> (column < names ? "%-" : "%") + width(rows, column) + "s")
-            .collect(Collectors.joining("  "));
-    paragraph(
-        rows.stream()
-            .map(row -> format.formatted(row.toArray()).stripTrailing())
-            .toArray(String[]::new));
-  }
-
-  private static int width(List<List<String>> rows, int column) {
-    return rows.stream().mapToInt(row -> row.get(column).length()).max().orElseThrow();
   }
 
   private void more(int count, String noun) {

@@ -3,6 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.adapter.rest.backup.BackupResource;
 import dev.waggle.manager.adapter.rest.console.ApplyResource;
 import dev.waggle.manager.adapter.rest.console.ConfigReplaceResource;
+import dev.waggle.manager.adapter.rest.console.LocalVolumesResource;
 import dev.waggle.manager.adapter.rest.console.NodeUpdateResource;
 import dev.waggle.manager.adapter.rest.console.PastResource;
 import dev.waggle.manager.adapter.rest.console.PlanResource;
@@ -84,6 +85,7 @@ public class EngineApiApplication extends Application {
         PastResource.class,
         SettingsResource.class,
         RebalanceResource.class,
+        LocalVolumesResource.class,
         UsageResource.class,
         ClientsResource.class,
         BackupResource.class,

@@ -1,5 +1,6 @@
 package dev.waggle.manager.core.view;
 
+import dev.waggle.manager.core.slot.NodePins;
 import dev.waggle.manager.core.view.survey.Frame;
 import dev.waggle.manager.core.view.survey.Health;
 import dev.waggle.manager.core.view.survey.NodeHealth;
@@ -126,7 +127,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
             .os()
             .map(os -> Texts.cut(os + platform.architecture().map(kind -> "/" + kind).orElse(""))),
         Texts.names(judged.labels(), LABELS),
-        Texts.names(pins.stream(), PINS),
+        Texts.names(pins.stream().map(key -> NodePins.data(node, key).source()), PINS),
         Math.max(0, pins.size() - PINS),
         judged.why(survey),
         judged.since());

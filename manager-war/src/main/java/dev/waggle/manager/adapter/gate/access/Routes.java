@@ -214,6 +214,9 @@ public final class Routes {
               Console.VIEWER),
           new Row(
               "*", Paths.STACKS + "/**", Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
+          // Viewers see only the targets of mounts, and no container outside the swarm.
+          new Row(
+              "GET", Paths.LOCAL_VOLUMES, Open.MANAGERS, Served.AT_LEADER, Console.ADMINISTRATOR),
           new Row("GET", Paths.USAGE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("GET", Paths.REBALANCE, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),
           new Row("GET", Paths.SETTINGS, Open.MANAGERS, Served.AT_LEADER, Console.VIEWER),

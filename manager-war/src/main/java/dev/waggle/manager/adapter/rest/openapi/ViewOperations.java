@@ -7,6 +7,7 @@ import dev.waggle.manager.core.view.ServiceReport;
 import dev.waggle.manager.core.view.ServiceView;
 import dev.waggle.manager.core.view.ViewKind;
 import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.model.api.VolumeListing;
 import dev.waggle.model.usage.UsageAnswer;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,11 @@ final class ViewOperations {
         .text("sort", "`cpu` (the default), `memory` or `name`.")
         .number("limit", "Rows of each list: 100 by default, 500 at most.")
         .answers(UsageAnswer.class);
+    api.get(
+            Paths.LOCAL_VOLUMES,
+            "listLocalVolumes",
+            "Lists the local volumes and pinned paths of all nodes, with their users: 1,000 rows at most. The leader asks the nodes, for one request at a time.")
+        .answers(VolumeListing.class);
   }
 
   private static String keys(ViewKind kind) {

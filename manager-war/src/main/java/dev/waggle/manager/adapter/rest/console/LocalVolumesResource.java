@@ -1,0 +1,50 @@
+package dev.waggle.manager.adapter.rest.console;
+
+import dev.waggle.dispatch.Paths;
+import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.data.NodeDisks;
+import dev.waggle.manager.core.data.VolumeSurvey;
+import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.api.VolumeListing;
+import dev.waggle.node.WorkLimiter;
+import jakarta.inject.Inject;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.Path;
+import java.time.Duration;
+
+/** The volumes on the nodes' own disks. */
+@RestResource
+@Path(Paths.LOCAL_VOLUMES)
+public class LocalVolumesResource {
+  private static final int MAX_WAITING = 4;
+
+  private final Proposals proposals;
+  private final NodeDisks disks;
+
+  /** One at a time: each calls all nodes, and holds their answers in memory. */
+  private final WorkLimiter limiter = new WorkLimiter(1, MAX_WAITING, Duration.ofSeconds(15));
+
+  @Inject
+  public LocalVolumesResource(Proposals proposals, NodeDisks disks) {
+    this.proposals = proposals;
+    this.disks = disks;
+  }
+
+  @GET
+  public VolumeListing list() {
+    return limiter.run(this::ask, LocalVolumesResource::busy);
+  }
+
+  /** The state is read first: a pin that is newer than the answers would seem gone. */
+  private VolumeListing ask() {
+    VolumeSurvey survey = new VolumeSurvey(proposals.read());
+    return survey.listing(disks.ask(survey.nodes(), survey.query()));
+  }
+
+  private static VolumeListing busy() {
+    throw new RejectedException(
+        Rejection.unavailable("too many clients are listing volumes: try again"));
+  }
+}

@@ -1,0 +1,98 @@
+// The volumes on the nodes' own disks, and the pinned paths: where each is, and who uses it.
+import { html, nothing } from "../lit.js";
+import { read } from "../live.js";
+import { command } from "../parts/command.js";
+import { filterBox, notice, pageHead } from "../parts/controls.js";
+import { mark } from "../parts/mark.js";
+import { nameList, nodeHref, serviceLinks } from "../parts/names.js";
+import { emptyState } from "../parts/states.js";
+import { table } from "../parts/table.js";
+import { capital, count, number, text, titled } from "../parts/text.js";
+
+/** @typedef {import("../types.js").Answer<"GET", "/waggle/v1/local-volumes">["Rows"][number]} Copy */
+
+/** Each request calls all nodes. */
+const EVERY_MS = 10_000;
+const MAX_SILENT = 10;
+
+/** @param {Copy} copy @returns {import("../parts/mark.js").Tone} */
+function tone({ State, Advice, Services, Containers }) {
+  if (State === "gone") return "bad";
+  if (Advice || State === "unknown") return "warn";
+  return State !== "unwritten" && Services.Total + Containers.Total ? "ok" : "idle";
+}
+
+/** @type {import("../parts/table.js").Column<Copy>[]} */
+const COLUMNS = [
+  {
+    title: "Name",
+    cell: (row) => mark(tone(row), html`<span class="object-name">${titled(row.Name)}</span>`),
+  },
+  { title: "Node", size: "s", cell: ({ Nodes }) => nameList(Nodes, (Name) => nodeHref({ Name })) },
+  {
+    title: "Pinned",
+    size: "xxs",
+    cell: ({ Pinned }) => (Pinned ? "Yes" : html`<span class="muted">No</span>`),
+  },
+  {
+    title: "State",
+    size: "m",
+    cell: ({ State, Copies }) => capital(State) + (Copies > 1 ? `, ${number(Copies)} copies` : ""),
+  },
+  { title: "Services", cell: ({ Services }) => serviceLinks(Services, "No service") },
+  {
+    title: "Other containers",
+    cell: ({ Containers }) => (Containers.Total ? nameList(Containers) : ""),
+  },
+];
+
+/** @param {Copy} copy @param {string} sought */
+const matches = ({ Name, Nodes, Services, Containers }, sought) =>
+  [Name, ...Nodes.Names, ...Services.Names, ...Containers.Names].some((name) =>
+    name.toLowerCase().includes(sought),
+  );
+
+/** @param {string[]} silent */
+function silence(silent) {
+  const more = silent.length - MAX_SILENT;
+  return notice(
+    "warn",
+    html`${silent.slice(0, MAX_SILENT).map((why) => html`<p>${text(why)}: only its pins are listed.</p>`)}
+    ${more > 0 ? `And ${count(more, "more node")}.` : nothing}`,
+  );
+}
+
+/** @param {import("../router.js").Route} route */
+export function volumesPage({ query }) {
+  const head = pageHead("Volumes");
+  if (query.at)
+    return html`${head}${emptyState({ icon: "clock", title: "The history keeps no volumes" })}`;
+  const { data, error } = read("/waggle/v1/local-volumes", {}, { everyMs: EVERY_MS });
+  const sought = (query.q ?? "").trim().toLowerCase();
+  return html`${head}
+    <div class="toolbar">${filterBox("Filter volumes")}</div>
+    <div class="stack">
+      ${data?.Silent.length ? silence(data.Silent) : nothing}
+      ${table({
+        label: "Volumes",
+        source: { error, data: data && { Rows: data.Rows.filter((row) => matches(row, sought)) } },
+        columns: COLUMNS,
+        key: (row) => [row.Name, row.Pinned, ...row.Nodes.Names].join(" "),
+        detail: ({ Advice, Command }) =>
+          Advice &&
+          html`<div class="stack">
+            <p>${text(Advice)}${Command ? ":" : ""}</p>
+            ${Command ? command(Command) : nothing}
+          </div>`,
+        empty: sought
+          ? { icon: "search", title: "Nothing matches" }
+          : {
+              icon: "database",
+              title: "No local volumes to list",
+              text: "A node creates a volume when a task first mounts it.",
+            },
+      })}
+    </div>
+    ${data?.MoreRows ? html`<p class="muted more">And ${number(data.MoreRows)} more, which the filter does not search.</p>` : nothing}
+    ${data?.UnusedAnonymous ? html`<p class="muted more">Not listed: ${count(data.UnusedAnonymous, "unused anonymous volume")}.</p>` : nothing}`;
+}
