@@ -132,3 +132,10 @@ test("a note selects its line, or the last one", () => {
   const spans = [1, 2, 3, 9].map((line) => Object.values(lineSpan("ab\n\ncd", line)).join());
   assert.deepEqual(spans, ["0,2", "3,3", "4,6", "4,6"]);
 });
+
+test("a dialect is sent only if one was chosen", () => {
+  const draft = new Draft();
+  assert.equal(draft.request().Dialect, undefined);
+  Object.assign(draft.options, { Dialect: "" });
+  assert.equal(draft.request().Dialect, undefined);
+});

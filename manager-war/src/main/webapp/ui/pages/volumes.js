@@ -22,11 +22,30 @@ function tone({ State, Advice, Services, Containers }) {
   return State !== "unwritten" && Services.Total + Containers.Total ? "ok" : "idle";
 }
 
+/** The engine names an anonymous volume with 64 digits. @param {Copy} copy */
+const shortName = ({ Name }) =>
+  /^[0-9a-f]{64}$/.test(Name)
+    ? html`<span title=${Name}>${Name.slice(0, 12)}…</span>`
+    : titled(Name);
+
+/** @param {Copy} copy */
+function users({ Services, Containers }) {
+  const services = serviceLinks(Services, "Nothing");
+  if (!Containers.Total) return services;
+  return html`<div class="users">
+    ${Services.Total ? html`<p>${services}</p>` : nothing}
+    <p>
+      <span class="muted">${Containers.Total > 1 ? "containers" : "container"}</span>
+      ${nameList(Containers)}
+    </p>
+  </div>`;
+}
+
 /** @type {import("../parts/table.js").Column<Copy>[]} */
 const COLUMNS = [
   {
     title: "Name",
-    cell: (row) => mark(tone(row), html`<span class="object-name">${titled(row.Name)}</span>`),
+    cell: (row) => mark(tone(row), html`<span class="object-name">${shortName(row)}</span>`),
   },
   { title: "Node", size: "s", cell: ({ Nodes }) => nameList(Nodes, (Name) => nodeHref({ Name })) },
   {
@@ -36,14 +55,10 @@ const COLUMNS = [
   },
   {
     title: "State",
-    size: "m",
+    size: "s",
     cell: ({ State, Copies }) => capital(State) + (Copies > 1 ? `, ${number(Copies)} copies` : ""),
   },
-  { title: "Services", cell: ({ Services }) => serviceLinks(Services, "No service") },
-  {
-    title: "Other containers",
-    cell: ({ Containers }) => (Containers.Total ? nameList(Containers) : ""),
-  },
+  { title: "Used by", cell: users },
 ];
 
 /** @param {Copy} copy @param {string} sought */
@@ -81,7 +96,7 @@ export function volumesPage({ query }) {
         detail: ({ Advice, Command }) =>
           Advice &&
           html`<div class="stack">
-            <p>${text(Advice)}${Command ? ":" : ""}</p>
+            <p>${text(Advice)}${Command ? ":" : "."}</p>
             ${Command ? command(Command) : nothing}
           </div>`,
         empty: sought

@@ -10,7 +10,7 @@ import { count } from "../parts/text.js";
 import { toast } from "../parts/toast.js";
 import { redrawAndFocus } from "../redraw.js";
 import { go, route } from "../router.js";
-import { changeRows, noteList } from "./rows.js";
+import { changeRows, dataRows, noteList } from "./rows.js";
 
 /** @typedef {import("../types.js").Row<"stacks">} Stack */
 
@@ -39,7 +39,7 @@ function made({ Stack: plan, Forecast }, newest, verb, body, notes) {
     body: { ...body, Check },
     repeatable: true,
     rows: html`<div class="stack">
-      ${notes} ${Changes.length ? changeRows(Changes) : nothing}
+      ${notes} ${Changes.length ? [changeRows(Changes), dataRows(plan.Data)] : nothing}
       <p class="muted small">
         ${Unchanged ? `${count(Unchanged, "service")} unchanged.` : ""}
         ${Empty ? "No revision is stored." : `This becomes revision ${Revision}.`}

@@ -47,6 +47,15 @@ export const changeRows = (changes) =>
     )}
   </ul>`;
 
+/** Where the stack's data is, or will be. An older leader does not say. @param {import("../types.js").StackPlan["Data"]} [lines] */
+export const dataRows = (lines) =>
+  lines?.length
+    ? html`<section id="plan-data" aria-label="Data">
+        <h3>Data</h3>
+        ${lines.map(({ Name, Text }) => html`<p class="note"><strong>${text(Name)}</strong>: ${text(Text)}</p>`)}
+      </section>`
+    : nothing;
+
 const LEVELS = /** @type {const} */ ([
   ["error", "bad"],
   ["warning", "warn"],

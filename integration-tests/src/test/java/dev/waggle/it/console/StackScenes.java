@@ -37,6 +37,9 @@ abstract class StackScenes {
               image: db:1
               scale: 0
               secrets: [key]
+              volumes: [rows:/data]
+          volumes:
+            rows:
           secrets:
             key: {file: ./keys/db.txt}
           """;
@@ -121,6 +124,7 @@ abstract class StackScenes {
     browser.fill("Message", MARKUP);
     browser.click("Plan");
     browser.shows("#plan", "secret blog_key", "Env.TOKEN");
+    browser.shows("#plan-data", "blog_rows: ");
     browser.assertAccessible("stack-plan");
     confirm();
     browser.shows("#revisions", MARKUP);

@@ -1,5 +1,7 @@
 package dev.waggle.it.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.volume.Mount;
@@ -48,6 +50,7 @@ abstract class VolumeScenes {
       Files.writeString(data, "1");
       browser.shows("tbody", "Present");
       browser.assertAccessible("volumes");
+      assertThat(browser.clipped()).isEmpty();
       browser.fill("q", "nobody");
       browser.shows("main", "Nothing matches");
     } finally {

@@ -48,7 +48,8 @@ final class VolumeText {
 
   private static List<String> cells(Copy row) {
     return List.of(
-        row.name(),
+        // An anonymous volume's whole name would widen every row.
+        row.name().replaceFirst("^([0-9a-f]{12})[0-9a-f]{52}$", "$1..."),
         names(row.nodes()),
         row.pinned() ? "yes" : "no",
         row.state().apiName(),

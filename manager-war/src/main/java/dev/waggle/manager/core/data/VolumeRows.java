@@ -100,7 +100,7 @@ final class VolumeRows {
     if (place.presence == Presence.GONE) {
       return Optional.of(
           new Advice(
-              "Its node has lost it. Restore it there. To go on without this data, remove the pin",
+              "Its node has lost it. Scale its services to 0 and restore it there. To go on without this data, remove the pin",
               Optional.of(
                   "docker node update --label-rm "
                       + Label.PIN.key()
