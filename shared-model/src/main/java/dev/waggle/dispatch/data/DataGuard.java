@@ -14,6 +14,9 @@ public record DataGuard(List<String> pinned, List<String> expected, boolean keep
   /** In the error of a task that waits for expected data. */
   public static final String GONE = " is gone from this node";
 
+  /** Begins the error of a task that waits for the end of another writer. */
+  public static final String COMPOSE = "Compose's container ";
+
   public DataGuard {
     pinned = List.copyOf(pinned);
     expected = List.copyOf(expected);

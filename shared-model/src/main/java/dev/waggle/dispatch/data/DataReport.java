@@ -11,13 +11,26 @@ import java.util.Map;
  * @param paths one for each of the query
  * @param containers in any state, that mount something of the query or belong to its projects
  * @param imageVolumes the {@code VOLUME}s of each image of the query that the node has
+ * @param remoteVolumes those that the query names in full, and that are on a file server or a
+ *     plugin's. A spec does not show that of an external volume
  */
 public record DataReport(
     String storage,
     List<VolumeCopy> volumes,
     List<HostPath> paths,
     List<DataUser> containers,
-    Map<String, List<String>> imageVolumes) {
+    Map<String, List<String>> imageVolumes,
+    List<String> remoteVolumes) {
+  /** Of a node without remote volumes. */
+  public DataReport(
+      String storage,
+      List<VolumeCopy> volumes,
+      List<HostPath> paths,
+      List<DataUser> containers,
+      Map<String, List<String>> imageVolumes) {
+    this(storage, volumes, paths, containers, imageVolumes, List.of());
+  }
+
   /**
    * A volume of the driver {@code local}.
    *

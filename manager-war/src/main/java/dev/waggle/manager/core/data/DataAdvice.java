@@ -137,7 +137,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
             .filter(
                 err ->
                     (err.startsWith("pinned ") && err.contains(DataGuard.GONE))
-                        || err.startsWith("Compose's container "))
+                        || err.startsWith(DataGuard.COMPOSE))
             .isPresent();
   }
 

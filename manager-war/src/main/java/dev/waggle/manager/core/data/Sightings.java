@@ -90,6 +90,9 @@ public record Sightings(
           .findFirst()
           .orElse(new HostPath("", Content.UNKNOWN, "", "", false));
     }
+    if (report.remoteVolumes().contains(data.source())) {
+      return new HostPath("", Content.FILLED, "", "", true);
+    }
     Optional<DataReport.VolumeCopy> copy =
         report.volumes().stream().filter(one -> one.name().equals(data.source())).findFirst();
     Content content =

@@ -77,9 +77,11 @@ public final class VolumeSurvey {
   }
 
   public DataQuery query() {
+    DataQuery named = DataSearch.queryFor(List.copyOf(known.values()));
+    // A remote volume is reported only by its name, and its pin must not read as gone.
     return new DataQuery(
-        List.of(""),
-        DataSearch.queryFor(List.copyOf(known.values())).paths(),
+        Stream.concat(Stream.of(""), named.volumes().stream()).toList(),
+        named.paths(),
         List.of(),
         List.of());
   }

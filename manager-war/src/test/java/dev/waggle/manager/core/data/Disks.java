@@ -31,6 +31,7 @@ public final class Disks implements NodeDisks {
   public final Map<String, List<DataUser>> containers = new HashMap<>();
   public final Map<String, List<String>> imageVolumes = new HashMap<>();
   public final Set<String> silent = new HashSet<>();
+  public final Map<String, List<String>> remote = new HashMap<>();
   public boolean oneEngine;
   private final Map<String, Map<String, Content>> contents = new HashMap<>();
 
@@ -79,7 +80,8 @@ public final class Disks implements NodeDisks {
         query.images().stream()
             .collect(
                 Collectors.toMap(
-                    image -> image, image -> imageVolumes.getOrDefault(image, List.of()))));
+                    image -> image, image -> imageVolumes.getOrDefault(image, List.of()))),
+        remote.getOrDefault(node, List.of()));
   }
 
   /** The nodes report this version, so that they are asked. */

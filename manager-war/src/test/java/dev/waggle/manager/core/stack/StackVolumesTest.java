@@ -298,4 +298,18 @@ class StackVolumesTest extends MovedProject {
     deploy("web: {image: w, scale: 3}");
     assertThat(nodesOf("web")).hasSize(3).doesNotContain("n1");
   }
+
+  @Test
+  void an_external_volume_on_a_file_server_is_pinned_unless_all_nodes_know_it() {
+    String db = "db: {image: db, volumes: ['old:/db']}";
+    disks.remote.put("n3", List.of("old"));
+    assertThat(
+            shop.plan("services: {" + db + "}\nvolumes: {old: {external: true}}")
+                .data()
+                .get(0)
+                .node())
+        .contains("n3");
+    List.of("n1", "n2").forEach(node -> disks.remote.put(node, List.of("old")));
+    assertThat(data(deploy(db))).containsExactly("old: the nodes share it, so it is not pinned");
+  }
 }

@@ -89,7 +89,28 @@ final class EngineDisks {
     Set.copyOf(query.images())
         .forEach(image -> volumesOf(image).ifPresent(all -> images.put(image, all)));
     return new DataReport(
-        paths.storage(), volumes, query.paths().stream().map(paths::look).toList(), users, images);
+        paths.storage(),
+        volumes,
+        query.paths().stream().map(paths::look).toList(),
+        users,
+        images,
+        remoteVolumes(query, volumes));
+  }
+
+  /** The engine asks its plugins for this list, so it is read only if a name is still open. */
+  private List<String> remoteVolumes(DataQuery query, List<VolumeCopy> local) {
+    Set<String> open = new HashSet<>(query.volumes());
+    open.removeIf(name -> name.isEmpty() || name.endsWith("."));
+    local.forEach(copy -> open.remove(copy.name()));
+    return open.isEmpty()
+        ? List.of()
+        : questions.volumes().stream()
+            .filter(
+                volume -> !volume.path("Driver").asText("").equals("local") || !isOnOwnDisk(volume))
+            .map(volume -> volume.path("Name").asText(""))
+            .filter(open::contains)
+            .sorted()
+            .toList();
   }
 
   private static boolean isOnOwnDisk(JsonNode volume) {

@@ -184,6 +184,13 @@ final class EngineQuestions {
         .toList();
   }
 
+  /** Of all drivers that answer. */
+  List<JsonNode> volumes() {
+    return ask("/volumes", "").stream()
+        .flatMap(answer -> answer.path("Volumes").valueStream())
+        .toList();
+  }
+
   Set<String> imageIds() {
     return list("images", "/images/json", "all=true").stream()
         .map(EngineAnswers::id)

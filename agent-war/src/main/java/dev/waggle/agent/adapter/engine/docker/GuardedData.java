@@ -81,17 +81,25 @@ final class GuardedData {
             || user.service().equals(EngineDisks.shortName(stack(), task.serviceName())));
   }
 
-  private static void refuseWriter(DataUser user, LocalData data) {
+  /** Another project may mount a directory above it for reasons of its own. */
+  private void refuseWriter(DataUser user, LocalData data) {
     if (user.mounts().stream()
         .filter(UsedMount::writable)
         .map(UsedMount::source)
         .anyMatch(
             source ->
                 source.equals(data.source())
-                    || data.path().filter(path -> LocalData.overlap(path, source)).isPresent())) {
+                    || data.path()
+                        .filter(
+                            path ->
+                                path.equals(source)
+                                    || (user.project().equals(stack())
+                                        && LocalData.overlap(path, source)))
+                        .isPresent())) {
       throw EngineFailure.unclear(
-          "Compose's container %s still writes the pinned %s: run \"docker compose down\" for the project %s on this node"
-              .formatted(user.name(), data.shown(), user.project()));
+          DataGuard.COMPOSE
+              + "%s still writes the pinned %s: run \"docker compose down\" for the project %s on this node"
+                  .formatted(user.name(), data.shown(), user.project()));
     }
   }
 

@@ -140,7 +140,7 @@ class DataEngineIT {
     DataReport report =
         engine.report(
             new DataQuery(
-                List.of("blog_"),
+                List.of("blog_", "blog_tmp"),
                 List.of(path("blog")),
                 List.of(WITH_VOLUMES, "absent", "NoName"),
                 List.of("blog")));
@@ -148,6 +148,7 @@ class DataEngineIT {
     assertThat(report.volumes())
         .containsExactly(
             new VolumeCopy("blog_db", false, false), new VolumeCopy("blog_new", true, false));
+    assertThat(report.remoteVolumes()).containsExactly("blog_tmp");
     assertThat(report.imageVolumes()).isEqualTo(Map.of(WITH_VOLUMES, List.of("/covered", "/db")));
     assertThat(report.containers())
         .extracting(DataUser::name)
@@ -248,5 +249,15 @@ class DataEngineIT {
                 .containers())
         .extracting(user -> List.of(user.task(), user.project(), user.service()))
         .containsExactly(List.of(task.id().value(), "shop", "db"));
+  }
+
+  @Test
+  void a_directory_above_it_counts_only_within_the_project() throws Exception {
+    sh("mkdir -p " + path("above/db"));
+    compose("files", "db", path("above") + ":/srv");
+    run(guarded(mount(path("above/db"), "/d")));
+    compose("shop", "above", path("above") + ":/srv");
+    AssignedTask second = guarded(mount(path("above/db"), "/d"));
+    waits(() -> run(second), DataGuard.COMPOSE + "shop-above");
   }
 }

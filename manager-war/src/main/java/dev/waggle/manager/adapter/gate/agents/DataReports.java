@@ -44,7 +44,8 @@ final class DataReports {
         each(said.volumes(), it -> new VolumeCopy(text(it.name()), it.empty(), it.anonymous())),
         each(said.paths(), DataReports::plain),
         each(said.containers(), DataReports::plain),
-        images);
+        images,
+        each(said.remoteVolumes(), DataReports::text));
   }
 
   private static HostPath plain(HostPath said) {
