@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 
 /** The binds of all services, as the files have them. */
 final class Binds {
-  private final Conversion stack;
   private final Set<String> written;
   private final List<WrittenBind> all = new ArrayList<>();
 
@@ -19,7 +18,6 @@ final class Binds {
    * @param bound the relative paths that earlier deploys have bound
    */
   Binds(Conversion stack, Set<String> bound) {
-    this.stack = stack;
     written =
         stack.root.get("services").entries().values().stream()
             .flatMap(service -> service.get("volumes").items().stream())
