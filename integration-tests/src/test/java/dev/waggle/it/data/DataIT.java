@@ -52,6 +52,8 @@ class DataIT {
     manager.run("docker stack rm --detach=false shop");
     manager.run(SECOND_CHECKOUT + DEPLOY);
     checkWithBackup("stack rm");
+    assertThat(manager.run("waggle volume ls").lines())
+        .anySatisfy(line -> assertThat(line).contains("shop_data", boxName, "shop_db"));
   }
 
   @Test
