@@ -32,6 +32,7 @@ class DocumentationTest {
           "Compose",
           "ControlAvailable",
           "CreateMountpoint",
+          "Rules",
           "DoNotReuse",
           "Err",
           "Cursor",

@@ -152,7 +152,7 @@ class DataIT {
 
   private void drain() {
     manager.run("docker node update --availability drain " + boxName);
-    awaitWaiting("until that node is active");
+    awaitWaiting("and is drained");
     box.await("echo \"[$(docker ps -qf name=shop_)]\"", "[]");
     manager.run("docker node update --availability active " + boxName);
     check("a drain");
@@ -162,7 +162,7 @@ class DataIT {
   private void cutPower() {
     swarm.nodes().powerOff(BOX);
     try {
-      awaitWaiting("until that node is Ready");
+      awaitWaiting("and is Down");
       manager.checkOut("wiki.yaml", "/srv/wiki");
       assertThat(manager.run(4, "cd /srv/wiki; " + DEPLOY + " --timeout 10s"))
           .contains("wiki_pages", boxName, NAME_THE_NODE);
@@ -174,9 +174,9 @@ class DataIT {
     manager.await("docker stack services wiki", "1/1");
   }
 
-  private void awaitWaiting(String until) {
+  private void awaitWaiting(String why) {
     for (String service : List.of("db", "uploads", "notes")) {
-      manager.await("waggle explain shop_" + service, boxName, until);
+      manager.await("waggle explain shop_" + service, boxName, why, "--label-rm");
     }
   }
 

@@ -15,6 +15,7 @@ import dev.waggle.manager.core.reap.TaskReaper;
 import dev.waggle.manager.core.restart.CrashLoop;
 import dev.waggle.manager.core.restart.DelayedStart;
 import dev.waggle.manager.core.restart.Orphaning;
+import dev.waggle.manager.core.restart.RestartRule;
 import dev.waggle.manager.core.schedule.CheckedScheduler;
 import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.slot.DesiredState;
@@ -278,6 +279,8 @@ final class DeciderWorld {
       containers.remove(task.id());
       if (!task.state().isTerminal()) {
         report(draft, task, TaskState.SHUTDOWN);
+      } else if (RestartRule.isEndAwaited(task)) {
+        draft.put(RestartRule.ended(task, context.clusterMillis()));
       }
     } else if (task.state() == TaskState.ASSIGNED) {
       report(draft, task, TaskState.READY);

@@ -103,6 +103,7 @@ public record Cluster(
     public Bookkeeping {
       removedNodes = Copies.of(removedNodes);
       clients = Copies.of(clients);
+      removedStacks = removedStacks.map(Copies::of);
     }
 
     public Bookkeeping withTokens(String workerToken, String managerToken) {

@@ -1,6 +1,7 @@
 package dev.waggle.model.object;
 
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Copies;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.node.Impairment;
@@ -135,6 +136,10 @@ public record Node(
             OptionalLong.empty(),
             Optional.empty(),
             Optional.empty());
+
+    public Bookkeeping {
+      pins = pins.map(Copies::of);
+    }
 
     public Bookkeeping withCertificatePem(String pem) {
       return withCertificatePem(Optional.of(pem));

@@ -3,6 +3,7 @@ package dev.waggle.manager.core.data;
 import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.manager.core.slot.DataClaims;
 import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.slot.NodePins;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.slot.VolumePins;
@@ -123,7 +124,16 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
 
   /** The first reason why a task is without its data, with the remedy. */
   public Optional<String> trouble() {
-    return state.tasksOf(service.id()).stream()
+    return trouble(state.tasksOf(service.id()).stream());
+  }
+
+  /** The same of the tasks that have a node, for where those that wait are explained already. */
+  public Optional<String> troubleOnNodes() {
+    return trouble(state.tasksOf(service.id()).stream().filter(task -> task.nodeId().isPresent()));
+  }
+
+  private Optional<String> trouble(Stream<Task> tasks) {
+    return tasks
         .filter(task -> DesiredState.isWanted(task) && !task.state().isTerminal())
         .flatMap(task -> trouble(task).stream())
         .findFirst();
@@ -172,11 +182,11 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   }
 
   private String away(Node node, LocalData data) {
-    return "it waits for %s on %s until that node is %s again. To run it elsewhere, scale it to 0, copy the data, and move the node label %s"
+    return "it waits for %s on %s until that node is %s again. %s"
         .formatted(
             data.shown(),
             node.displayName(),
             NodeStanding.isLost(state, node.id()) ? "Ready" : "active",
-            Label.PIN.key() + data.key());
+            NodePins.howToMove(node, data));
   }
 }

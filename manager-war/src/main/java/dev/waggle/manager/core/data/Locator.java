@@ -110,7 +110,7 @@ public final class Locator {
         .map(
             first ->
                 undecided(
-                    "%s may be on a node that cannot tell (%s)%s. It goes on when that node answers, or when you name the node for the data"
+                    "%s may be on a node that cannot tell (%s)%s. It goes on when that node answers, or when you name the node for the data, which for new data may be any"
                         .formatted(
                             first.data().shown(),
                             Words.names(silent(first)),
@@ -185,7 +185,8 @@ public final class Locator {
 
   private static Location undecided(String why, List<Sightings> about, boolean mayPass) {
     return new Location.Undecided(
-        Brief.text(why + ": " + NodePins.command(about.stream().map(Sightings::data).toList())),
+        Brief.text(
+            why + ": \"" + NodePins.command(about.stream().map(Sightings::data).toList()) + "\""),
         mayPass);
   }
 

@@ -141,7 +141,7 @@ public record PolicyReport(
     VolumePins pins = VolumePins.of(state);
     DataAdvice advice = new DataAdvice(state, pins, service);
     List<PolicyFact> facts = new ArrayList<>();
-    advice.trouble().ifPresent(text -> facts.add(PolicyFact.of(text, true)));
+    advice.troubleOnNodes().ifPresent(text -> facts.add(PolicyFact.of(text, true)));
     advice.ofSpec().forEach(text -> facts.add(PolicyFact.of(text, false)));
     List<LocalData> ties = advice.ties();
     for (LocalData data : ties) {

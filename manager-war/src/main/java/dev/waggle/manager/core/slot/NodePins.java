@@ -11,7 +11,6 @@ import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,6 +95,12 @@ public final class NodePins {
         .ifPresent(next -> draft.byPolicy(Label.VOLUMES, () -> draft.put(next.withUpdatedAt(now))));
   }
 
+  /** How an operator takes a service and its data off the node. */
+  public static String howToMove(Node node, LocalData data) {
+    return "To run it elsewhere, scale it to 0, copy the data, and move the pin: \"docker node update --label-rm %s %s\", then \"%s\""
+        .formatted(Label.PIN.key() + data.key(), node.id(), command(List.of(data)));
+  }
+
   /** The command by which an operator says where data is. */
   public static String command(List<LocalData> data) {
     return data.stream()
@@ -116,8 +121,6 @@ public final class NodePins {
         .entrySet()
         .removeIf(pin -> !has(node, pin.getKey()) || pin.getValue().equals(PinNote.NONE));
     return node.withBookkeeping(
-        node.bookkeeping()
-            .withPins(
-                Optional.of(Collections.unmodifiableMap(notes)).filter(any -> !notes.isEmpty())));
+        node.bookkeeping().withPins(Optional.of(notes).filter(any -> !notes.isEmpty())));
   }
 }

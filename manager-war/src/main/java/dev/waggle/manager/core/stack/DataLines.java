@@ -160,13 +160,22 @@ final class DataLines {
     pinsMore |= pins.isPinned(data) && !earlier.isPinned(data);
     lines.add(
         new DataLine(
-            Printable.line(data.source()),
+            Printable.line(nameOf(data)),
             holder.map(Node::displayName),
             users.stream().map(Service::name).toList(),
             Printable.line(text)));
     if (!data.isBind() && holder.isEmpty() && seen.filter(Sightings::isNowhere).isPresent()) {
       missing(data, users.get(0));
     }
+  }
+
+  /** The engine's name for an anonymous volume tells nobody whose it is. */
+  private String nameOf(LocalData data) {
+    return wanted.memory().volumes().entrySet().stream()
+        .filter(adopted -> adopted.getValue().equals(data.source()))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(data.source());
   }
 
   private static String subject(List<String> services, String verb) {

@@ -36,7 +36,7 @@ final class RemovedStacks {
             cluster ->
                 draft.put(
                     cluster.withBookkeeping(
-                        cluster.bookkeeping().withRemovedStacks(Optional.of(List.copyOf(all))))));
+                        cluster.bookkeeping().withRemovedStacks(Optional.of(all)))));
   }
 
   /** Docker's stacks have no revisions and go service by service: one with data marks its stack. */

@@ -35,6 +35,11 @@ public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
       specs.replaceAll(spec -> DataLabels.keepingAnonymous(stack, first, spec));
     }
     specs.replaceAll(spec -> compose.adopt(spec, adopted));
+    if (!stack.memory().volumes().values().containsAll(adopted.values())) {
+      notes.add(
+          Note.info(
+              "the stack takes over anonymous volumes of Compose. After this deploy \"docker compose down\" is safe, without -v"));
+    }
     specs.stream()
         .filter(spec -> !Labels.policies(spec).volumeRules().perNode())
         .forEach(compose::refuseWriters);

@@ -1,4 +1,7 @@
 package dev.waggle.manager.core.policy;
+import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.forecast.WhatIf;
+import java.util.Set;
 
 import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.policy.Specs.mounting;
@@ -186,7 +189,7 @@ class PinGuardTest {
   }
 
   @Test
-  void a_drain_says_what_waits_and_what_to_do() {
+  void a_drain_and_a_what_if_say_what_waits_and_what_to_do() {
     run(DB);
     assertThat(
             world
@@ -197,8 +200,7 @@ class PinGuardTest {
             text ->
                 text.contains(
                     "waits for volume data on n1 until that node is active again. To run it elsewhere"));
-    world.set("n1", NodeState.DOWN);
-    assertThat(world.explain("db"))
+    assertThat(world.forecast().whatIf(new WhatIf(Optional.of(List.of("n1")), Optional.empty()), new LogMembers(List.of("m"), Set.of("m")).warnings())
         .anyMatch(text -> text.contains("until that node is Ready again"));
   }
 

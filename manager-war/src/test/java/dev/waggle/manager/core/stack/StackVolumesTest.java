@@ -184,7 +184,8 @@ class StackVolumesTest extends MovedProject {
     assertThatThrownBy(() -> deploy("db: {image: db}"))
         .hasMessageContaining("run \"docker compose stop\"");
     compose("n3", false, volume);
-    deploy("db: {image: db}");
+    assertThat(data(deploy("db: {image: db}")))
+        .containsExactly("shop_db:/db: found on n3; db stays there");
     disks.containers.clear();
     assertThat(deploy("db: {image: db}").changes()).isEmpty();
     remove();

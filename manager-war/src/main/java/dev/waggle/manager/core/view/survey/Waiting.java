@@ -3,13 +3,13 @@ package dev.waggle.manager.core.view.survey;
 import dev.waggle.manager.core.data.DataSearch;
 import dev.waggle.manager.core.schedule.FreeResources;
 import dev.waggle.manager.core.schedule.NodeChecks;
+import dev.waggle.manager.core.slot.NodePins;
 import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.update.UpdateRules;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.task.TaskState;
@@ -194,11 +194,11 @@ public final class Waiting {
           reserveLess(of, nearest)
               .filter(any -> nearest.cause() == NodeChecks.Cause.RESOURCES)
               .stream(),
-          Stream.of(
-              "To run it elsewhere, stop it, copy the volume's data, and move the node label "
-                  + Label.PIN.key()
-                  + Texts.cut(pin.get().key())
-                  + "."));
+          survey
+              .pins()
+              .holder(pin.get())
+              .map(node -> NodePins.howToMove(node, pin.get()) + ".")
+              .stream());
     }
     return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {
       case RESOURCES -> Stream.concat(reserveLess(of, nearest).stream(), Stream.of(moreRoom(of)));
