@@ -1,7 +1,4 @@
 package dev.waggle.manager.core.policy;
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.forecast.WhatIf;
-import java.util.Set;
 
 import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.policy.Specs.mounting;
@@ -11,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
+import dev.waggle.manager.core.cluster.LogMembers;
 import dev.waggle.manager.core.data.DataAdvice;
 import dev.waggle.manager.core.data.Disks;
+import dev.waggle.manager.core.forecast.WhatIf;
 import dev.waggle.manager.core.node.NodeCommands;
 import dev.waggle.manager.core.service.ServiceCommands;
 import dev.waggle.manager.core.slot.DesiredState;
@@ -28,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -200,7 +200,13 @@ class PinGuardTest {
             text ->
                 text.contains(
                     "waits for volume data on n1 until that node is active again. To run it elsewhere"));
-    assertThat(world.forecast().whatIf(new WhatIf(Optional.of(List.of("n1")), Optional.empty()), new LogMembers(List.of("m"), Set.of("m")).warnings())
+    assertThat(
+            world
+                .forecast()
+                .whatIf(
+                    new WhatIf(Optional.of(List.of("n1")), Optional.empty()),
+                    new LogMembers(List.of("m"), Set.of("m")))
+                .warnings())
         .anyMatch(text -> text.contains("until that node is Ready again"));
   }
 
