@@ -35,17 +35,17 @@ final class Items {
           Optional.of(item -> docker ? field(item, "source") : file(item, "/run/secrets/"));
       case "configs" -> Optional.of(item -> docker ? field(item, "source") : file(item, "/"));
       case "aliases",
-              "cap_add",
-              "cap_drop",
-              "dns",
-              "dns_opt",
-              "dns_search",
-              "env_file",
-              "expose",
-              "extra_hosts",
-              "links",
-              "profiles",
-              "tmpfs" ->
+          "cap_add",
+          "cap_drop",
+          "dns",
+          "dns_opt",
+          "dns_search",
+          "env_file",
+          "expose",
+          "extra_hosts",
+          "links",
+          "profiles",
+          "tmpfs" ->
           docker ? Optional.empty() : Optional.of(item -> field(item, "path"));
       default -> Optional.empty();
     };

@@ -6,7 +6,6 @@ import dev.waggle.manager.core.data.Locator;
 import dev.waggle.manager.core.data.Sightings;
 import dev.waggle.manager.core.slot.DataClaims;
 import dev.waggle.manager.core.slot.NodePins;
-import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
@@ -17,11 +16,8 @@ import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.ServiceSpec;
-import dev.waggle.model.spec.service.UpdateOrder;
-import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan.DataLine;
-import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,7 +41,7 @@ final class DataLines {
   private final VolumePins earlier;
   private final VolumePins pins;
   private final List<DataLine> lines = new ArrayList<>();
-  private final List<Note> notes = new ArrayList<>();
+  private final DataNotes notes;
   private final List<String> unpinned = new ArrayList<>();
   private boolean pinsMore;
 
@@ -57,6 +53,7 @@ final class DataLines {
     this.after = after;
     this.wanted = wanted;
     this.obstacles = obstacles;
+    notes = new DataNotes(after, wanted, new ArrayList<>());
     earlier = VolumePins.of(before.state());
     pins = VolumePins.of(after.state());
     Map<String, LocalData> data = new TreeMap<>();
@@ -72,7 +69,7 @@ final class DataLines {
                 one.source(), any -> new TreeSet<>(Comparator.comparing(Service::name)))
             .add(service);
       }
-      advice.ofSpec().forEach(text -> note(service, text));
+      advice.ofSpec().forEach(text -> notes.note(service, text));
       anonymous(service, advice);
     }
     data.values().stream()
@@ -80,19 +77,23 @@ final class DataLines {
         .limit(MAX_LINES)
         .forEach(one -> add(one, List.copyOf(users.getOrDefault(one.source(), Set.of()))));
     if (pinsMore && wanted.memory().keepsData()) {
-      notes.add(
-          Note.info(
-              "a service stays on the node of its data, also of its image's VOLUME, and waits while that node is away. If the data is only a cache, put "
-                  + DataAdvice.PER_NODE
-                  + " into its deploy.labels"));
+      notes
+          .all()
+          .add(
+              Note.info(
+                  "a service stays on the node of its data, also of its image's VOLUME, and waits while that node is away. If the data is only a cache, put "
+                      + DataAdvice.PER_NODE
+                      + " into its deploy.labels"));
     }
     if (!unpinned.isEmpty() && !wanted.memory().keepsData()) {
-      notes.add(
-          Note.info(
-              Printable.line(
-                  "a task that changes its node leaves "
-                      + Words.names(unpinned)
-                      + " behind: deploy with --rules 2 to keep services with their data")));
+      notes
+          .all()
+          .add(
+              Note.info(
+                  Printable.line(
+                      "a task that changes its node leaves "
+                          + Words.names(unpinned)
+                          + " behind: deploy with --rules 2 to keep services with their data")));
     }
   }
 
@@ -101,7 +102,7 @@ final class DataLines {
   }
 
   List<Note> notes() {
-    return notes;
+    return notes.all();
   }
 
   private void add(LocalData data, List<Service> users) {
@@ -155,7 +156,7 @@ final class DataLines {
       }
     }
     if (!pins.isPinned(data)) {
-      users.forEach(user -> overlap(user, data));
+      users.forEach(user -> notes.overlap(user, data));
     }
     pinsMore |= pins.isPinned(data) && !earlier.isPinned(data);
     lines.add(
@@ -165,7 +166,7 @@ final class DataLines {
             users.stream().map(Service::name).toList(),
             Printable.line(text)));
     if (!data.isBind() && holder.isEmpty() && seen.filter(Sightings::isNowhere).isPresent()) {
-      missing(data, users.get(0));
+      notes.missing(data, users.get(0));
     }
   }
 
@@ -204,41 +205,6 @@ final class DataLines {
                         && !Objects.equals(seen.filled().get(node), seen.filled().get(holder.id())))
             .toList();
     return nodes.isEmpty() ? "" : "; another copy is on " + Locator.names(after.state(), nodes);
-  }
-
-  private void overlap(Service user, LocalData data) {
-    ServiceSpec spec = user.spec();
-    if (VolumePins.follows(user)
-        && spec.updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
-        && Specs.written(List.of(spec)).contains(data.source())) {
-      note(
-          user,
-          "with start-first its new task writes to %s beside the old one, or to another node's: a database needs stop-first"
-              .formatted(data.shown()));
-    }
-  }
-
-  /** A volume that the user probably believes to exist. */
-  private void missing(LocalData data, Service user) {
-    DataSurvey survey = wanted.survey();
-    Sightings namesake =
-        survey.of(
-            after.state(),
-            LocalData.volume(survey.project() + "_" + after.shortName(data.source())));
-    if (namesake.copies() > 0) {
-      note(
-          user,
-          "%s starts empty, but %s is on %s. To use that one, call the stack %s, or give the volume that name"
-              .formatted(
-                  data.shown(),
-                  namesake.data().shown(),
-                  Locator.names(after.state(), namesake.filled().keySet()),
-                  survey.project()));
-    } else if (Specs.mountAt(user.spec(), data.target())
-        .filter(mount -> mount.volumeOptions().flatMap(VolumeOptions::labels).isEmpty())
-        .isPresent()) {
-      note(user, "no node has the external " + data.shown() + ", so it starts empty");
-    }
   }
 
   /** Those without a pin. Those with one are among the service's ties. */
@@ -280,27 +246,8 @@ final class DataLines {
             && before.service(service.name()).isEmpty()
             && (ofImage.isEmpty() || !targets.isEmpty());
     if (keeps && !targets.isEmpty() && advice.ties().isEmpty()) {
-      advice.order(Printable.line(targets.get(0))).ifPresent(order -> note(service, order));
+      advice.order(Printable.line(targets.get(0))).ifPresent(order -> notes.note(service, order));
     }
-    if (after.state().tasksOf(service.id()).stream()
-        .anyMatch(
-            task ->
-                !spec.isJob()
-                    && task.state() == TaskState.RUNNING
-                    && task.anonymousVolumes().size()
-                        > new TaskData(after.state(), task).kept().size())) {
-      note(
-          service,
-          "its running tasks have anonymous volumes that end with them. If that data counts, copy it to a named volume before an update");
-    }
-  }
-
-  private void note(Service service, String text) {
-    notes.add(
-        wanted
-            .places()
-            .getOrDefault(
-                service.name(), new Note(Note.Level.INFO, "", 0, "service " + service.name(), ""))
-            .saying(Note.Level.INFO, Printable.line(text)));
+    notes.ending(service);
   }
 }
