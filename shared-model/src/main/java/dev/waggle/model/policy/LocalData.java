@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.spec.volume.VolumeOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -41,7 +43,11 @@ public record LocalData(
     String source = LocalVolumes.source(service, mount, slot);
     String target = mount.target().orElse("");
     boolean writable = !mount.readOnly().orElse(false);
-    if (LocalVolumes.isLocal(mount) && Labels.isVolumeName(source)) {
+    boolean isCache =
+        Label.VOLUMES.is(
+            mount.volumeOptions().flatMap(VolumeOptions::labels).orElse(Map.of()),
+            VolumeRules.PER_NODE);
+    if (LocalVolumes.isLocal(mount) && !isCache && Labels.isVolumeName(source)) {
       return Optional.of(
           new LocalData(source, source, LocalVolumes.boundDirectory(mount), target, writable));
     }

@@ -39,7 +39,9 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
 
   /** Where the spec may not do what its author expects. */
   public List<String> ofSpec() {
-    return Stream.of(order(), writers(), strays()).flatMap(Optional::stream).toList();
+    return Stream.of(order(), unguardedOrder(), writers(), strays())
+        .flatMap(Optional::stream)
+        .toList();
   }
 
   /** If its last update has dropped the mount of pinned data. */
@@ -85,6 +87,20 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                     && !service.policies().volumeRules().overlap());
   }
 
+  private Optional<String> unguardedOrder() {
+    boolean overlaps =
+        VolumePins.follows(service)
+            && service.spec().updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
+            && ties().isEmpty();
+    return DataClaims.mounted(service.spec(), 1).stream()
+        .filter(data -> overlaps && data.writable())
+        .findFirst()
+        .map(
+            data ->
+                "with start-first its new task writes to %s beside the old one, or to another node's: a database needs stop-first"
+                    .formatted(data.shown()));
+  }
+
   private Optional<String> writers() {
     return pins.ties(service, 1).stream()
         .filter(
@@ -114,7 +130,8 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                     .formatted(
                         data.shown(),
                         pins.holder(data).map(Node::displayName).orElse("one node"),
-                        !VolumePins.follows(service)
+                        !data.isBind()
+                                && !VolumePins.follows(service)
                                 && service.spec().isReplicated()
                                 && service.policies().autoscale().isEmpty()
                             ? "Keep them there with the label " + Label.VOLUMES.key() + "=pinned"
@@ -163,7 +180,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
                   pins.refusal(pins.ties(task), own)
                       .map(
                           why ->
-                              "a task runs on %s with a copy of its own, but %s, and the next task goes there. The label %s prevents that"
+                              "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
                                   .formatted(own.displayName(), why, PER_NODE)));
     }
     return DataSearch.whyWaits(state, pins, task)

@@ -83,6 +83,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
             .map(Node::displayName)
             .toList();
     if (silent.isEmpty()
+        || survey.isOneEngine()
         || !stack.isNew()
         || !spec.isReplicated()
         || !VolumePins.isSingle(spec)
@@ -92,17 +93,22 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     }
     Optional<List<String>> ofImage = survey.imageVolumes(spec);
     String text =
-        "no answer from %s, where Compose may have left anonymous volumes of %s. Deploy when all nodes answer, or start with empty ones by the label %s=keep"
-            .formatted(
-                Words.names(silent),
-                stack.shortName(spec.nameOrEmpty()),
-                Label.VOLUMES_ANONYMOUS.key());
+        "no answer from %s, where Compose may have left anonymous volumes of %s"
+            .formatted(Words.names(silent), stack.shortName(spec.nameOrEmpty()));
     if (Specs.mounts(spec).stream().anyMatch(AnonymousVolumes::isAnonymous)
         || ofImage.orElse(List.of()).stream().anyMatch(target -> isUnnamed(spec, target))) {
-      throw refusal(text);
+      throw refusal(
+          text
+              + ". Deploy when all nodes answer, or start with empty ones by the label "
+              + Label.VOLUMES_ANONYMOUS.key()
+              + "=keep");
     }
-    if (ofImage.isEmpty() && Specs.written(List.of(spec)).isEmpty()) {
-      notes.add(Note.warning(text));
+    // Most images have no VOLUME, and one node that is away must not stop each new stack.
+    if (ofImage.isEmpty()) {
+      notes.add(
+          Note.warning(
+              text
+                  + ". Only the first deploy takes them over: if Compose ran there, wait for that node"));
     }
   }
 

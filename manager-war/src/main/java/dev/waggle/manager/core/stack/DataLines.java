@@ -81,9 +81,9 @@ final class DataLines {
           .all()
           .add(
               Note.info(
-                  "a service stays on the node of its data, also of its image's VOLUME, and waits while that node is away. If the data is only a cache, put "
+                  "a service stays on the node of its data, also of its image's VOLUME, and waits while that node is away. For a cache put  "
                       + DataAdvice.PER_NODE
-                      + " into its deploy.labels"));
+                      + " into the volume's labels, or for all data of a service into its deploy.labels"));
     }
     if (!unpinned.isEmpty() && !wanted.memory().keepsData()) {
       notes
@@ -151,13 +151,15 @@ final class DataLines {
               + seen.filter(all -> all.copies() > 0)
                   .map(all -> "; found on " + Locator.names(after.state(), all.filled().keySet()))
                   .orElse("");
-      if (users.stream().anyMatch(user -> DataLabels.mayBePinned(user.spec()))) {
+      if (users.stream()
+          .anyMatch(
+              user ->
+                  DataLabels.mayBePinned(user.spec())
+                      && (users.size() > 1 || VolumePins.isSingle(user.spec())))) {
         unpinned.add(data.source());
       }
     }
-    if (!pins.isPinned(data)) {
-      users.forEach(user -> notes.overlap(user, data));
-    }
+
     pinsMore |= pins.isPinned(data) && !earlier.isPinned(data);
     lines.add(
         new DataLine(

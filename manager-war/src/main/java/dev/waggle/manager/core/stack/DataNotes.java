@@ -3,12 +3,9 @@ package dev.waggle.manager.core.stack;
 import dev.waggle.manager.core.data.Locator;
 import dev.waggle.manager.core.data.Sightings;
 import dev.waggle.manager.core.slot.TaskData;
-import dev.waggle.manager.core.slot.VolumePins;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
-import dev.waggle.model.spec.service.ServiceSpec;
-import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.task.TaskState;
@@ -16,18 +13,6 @@ import java.util.List;
 
 /** The notes of a plan about data. All are {@code info}, so that {@code --strict} passes. */
 record DataNotes(Stack after, Wanted wanted, List<Note> all) {
-  void overlap(Service user, LocalData data) {
-    ServiceSpec spec = user.spec();
-    if (VolumePins.follows(user)
-        && spec.updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
-        && Specs.written(List.of(spec)).contains(data.source())) {
-      note(
-          user,
-          "with start-first its new task writes to %s beside the old one, or to another node's: a database needs stop-first"
-              .formatted(data.shown()));
-    }
-  }
-
   /** A volume that the user probably believes to exist. */
   void missing(LocalData data, Service user) {
     DataSurvey survey = wanted.survey();

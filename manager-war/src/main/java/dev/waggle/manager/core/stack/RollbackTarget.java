@@ -90,7 +90,8 @@ final class RollbackTarget {
         Map.of(),
         notes,
         Optional.of(target),
-        BindSources.after(stack.memory(), BindSources.memoryOf(target)),
+        BindSources.after(stack.memory(), BindSources.memoryOf(target))
+            .withRules(stack.memory().rules()),
         DataSurvey.NONE);
   }
 

@@ -267,4 +267,13 @@ class PinGuardTest {
     }
     assertThat(world.nodesOf("db")).containsExactly("n2");
   }
+
+  @Test
+  void start_first_without_a_pin_is_warned_and_not_drawn_to_the_old_task() {
+    run(spec(mounting(startingFirst(service("db").replicas(1)), "data")));
+    assertThat(advice("db")).singleElement().asString().endsWith("a database needs stop-first");
+    world.force("db");
+    run();
+    assertThat(world.nodesOf("db")).containsExactly("n2");
+  }
 }

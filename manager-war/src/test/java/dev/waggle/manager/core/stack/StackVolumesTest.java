@@ -208,6 +208,8 @@ class StackVolumesTest extends MovedProject {
     deploy(DB);
     assertThat(world.running("shop_db")).isEqualTo(running);
     assertThat(Labels.pins(world.node("n3").spec())).containsExactly("shop_data");
+    shop.rollBack();
+    assertThat(shop.stack().memory().rules()).isEqualTo(2);
     shop.rules = Optional.of(3);
     assertThatThrownBy(() -> deploy(DB)).hasMessageContaining("must be 1 or 2");
   }
@@ -312,5 +314,18 @@ class StackVolumesTest extends MovedProject {
         .contains("n3");
     List.of("n1", "n2").forEach(node -> disks.remote.put(node, List.of("old")));
     assertThat(data(deploy(db))).containsExactly("old: the nodes share it, so it is not pinned");
+  }
+
+  @Test
+  void a_cache_beside_other_data_opts_out_by_its_own_label() {
+    disks.fill("shop_data", "n3");
+    disks.fill("shop_cache", "n1", "n2");
+    assertThat(
+            data(
+                shop.plan(
+                    "services: {"
+                        + DB.replace("]", ", 'cache:/c']")
+                        + "}\nvolumes: {data: {}, cache: {labels: [dev.waggle.volumes=per-node]}}")))
+        .containsExactly("shop_data: found on n3; db stays there");
   }
 }

@@ -113,14 +113,14 @@ final class GuardedData {
 
   private void requireVolume(LocalData data) {
     if (questions.volume(data.source()).isEmpty()) {
-      throw gone(data, "docker volume create " + data.source());
+      throw gone(data, "docker volume create " + data.source(), "");
     }
   }
 
   private void requirePath(LocalData data, String path) {
     Content content = disks.paths().look(path).content();
     if (content == Content.MISSING) {
-      throw gone(data, "mkdir -p " + path);
+      throw gone(data, "mkdir -p " + path, " (for a file: touch)");
     }
     if (content == Content.UNKNOWN) {
       throw EngineFailure.unclear(
@@ -129,10 +129,10 @@ final class GuardedData {
     }
   }
 
-  private static EngineFailure gone(LocalData data, String command) {
+  private static EngineFailure gone(LocalData data, String command, String more) {
     return EngineFailure.unclear(
-        "pinned %s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there"
-            .formatted(data.shown(), DataGuard.GONE, command));
+        "pinned %s%s: scale the service to 0 and restore it, or accept an empty one with \"%s\" there%s"
+            .formatted(data.shown(), DataGuard.GONE, command, more));
   }
 
   private List<LocalData> dataOf(TaskSpec mounting) {

@@ -7,6 +7,7 @@ import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.Brief;
+import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.container.Healthcheck;
 import dev.waggle.model.spec.service.Limit;
@@ -87,6 +88,7 @@ final class TaskWarnings {
     Map<String, String> labels =
         new TreeMap<>(asked.flatMap(VolumeOptions::labels).orElse(Map.of()));
     labels.remove("com.docker.stack.namespace"); // the user did not ask for that one
+    labels.remove(Label.VOLUMES.key()); // managers read it from the spec
     if (!mount.kind().equals(Optional.of(MountType.VOLUME))
         || name.isEmpty()
         || (options.isEmpty() && labels.isEmpty())) {
