@@ -28,6 +28,10 @@ public final class AnonymousVolumes {
     return Optional.of(NAME.matcher(volume)).filter(Matcher::matches).map(name -> name.group(1));
   }
 
+  public static boolean isOfSlot(String volume, String service, long slot) {
+    return volume.startsWith(prefix(service, slot)) && serviceOf(volume).isPresent();
+  }
+
   public static boolean isAnonymous(Mount mount) {
     return LocalVolumes.isLocal(mount) && mount.source().orElse("").isEmpty();
   }

@@ -16,4 +16,9 @@ public final class StackName {
         : Optional.of(
             "invalid stack name: use up to 61 letters, digits, - and _, beginning with a letter or digit");
   }
+
+  /** A service's or volume's name as the stack's file has it. */
+  public static String shortName(String stack, String name) {
+    return name.startsWith(stack + "_") ? name.substring(stack.length() + 1) : name;
+  }
 }

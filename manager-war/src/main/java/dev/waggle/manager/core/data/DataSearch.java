@@ -166,41 +166,27 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   public static Decider assumed(Predicate<NodeId> answers) {
     return (draft, context) ->
         ofWaiting(draft.state())
-            .ifPresent(
-                search -> {
-                  List<TaskId> fresh =
-                      search.tasks.stream()
-                          .filter(
-                              id ->
-                                  !draft
-                                      .state()
-                                      .tasks()
-                                      .get(id)
-                                      .orElseThrow()
-                                      .dataHint()
-                                      .searched())
-                          .toList();
-                  DataReport nothing =
-                      new DataReport(
-                          "",
-                          List.of(),
-                          search.query.paths().stream()
-                              .map(
-                                  path ->
-                                      new DataReport.HostPath(
-                                          path, DataReport.Content.MISSING, "", "", false))
-                              .toList(),
-                          List.of(),
-                          Map.of());
-                  Map<NodeId, DataReport> reports =
-                      search.nodes.stream()
-                          .map(Node::id)
-                          .filter(answers)
-                          .collect(Collectors.toMap(id -> id, id -> nothing));
-                  if (!fresh.isEmpty()) {
-                    new DataSearch(search.nodes, search.query, fresh)
-                        .conclude(draft, context.wallClock(), new Inventory(reports, Map.of()));
-                  }
-                });
+            .ifPresent(search -> search.assume(draft, context.wallClock(), answers));
+  }
+
+  private void assume(Draft draft, Instant now, Predicate<NodeId> answers) {
+    List<TaskId> fresh =
+        tasks.stream()
+            .filter(id -> !draft.state().tasks().get(id).orElseThrow().dataHint().searched())
+            .toList();
+    if (fresh.isEmpty()) {
+      return;
+    }
+    List<DataReport.HostPath> missing =
+        query.paths().stream()
+            .map(path -> new DataReport.HostPath(path, DataReport.Content.MISSING, "", "", false))
+            .toList();
+    DataReport nothing = new DataReport("", List.of(), missing, List.of(), Map.of());
+    Map<NodeId, DataReport> reports =
+        nodes.stream()
+            .map(Node::id)
+            .filter(answers)
+            .collect(Collectors.toMap(id -> id, id -> nothing));
+    new DataSearch(nodes, query, fresh).conclude(draft, now, new Inventory(reports, Map.of()));
   }
 }

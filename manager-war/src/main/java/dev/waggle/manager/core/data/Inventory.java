@@ -2,6 +2,7 @@ package dev.waggle.manager.core.data;
 
 import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,5 +18,10 @@ public record Inventory(Map<NodeId, DataReport> reports, Map<NodeId, String> sil
   public Inventory {
     reports = Collections.unmodifiableMap(new TreeMap<>(reports));
     silent = Collections.unmodifiableMap(new TreeMap<>(silent));
+  }
+
+  /** Of a node without a report, such as {@code host2 is Down}. */
+  String whySilent(Node node) {
+    return node.displayName() + " " + silent.getOrDefault(node.id(), "does not answer");
   }
 }

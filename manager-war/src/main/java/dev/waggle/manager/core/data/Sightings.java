@@ -48,11 +48,7 @@ public record Sightings(
     for (Node node : DataSearch.nodesOf(state)) {
       DataReport report = inventory.reports().get(node.id());
       if (report == null) {
-        silent.put(
-            node.id(),
-            node.displayName()
-                + " "
-                + inventory.silent().getOrDefault(node.id(), "does not answer"));
+        silent.put(node.id(), inventory.whySilent(node));
         continue;
       }
       HostPath seen = in(report, data);

@@ -88,8 +88,7 @@ final class VolumeRows {
     boolean asked = data.path().isPresent() || !LocalData.isKeyOfPath(data.key());
     boolean lacks =
         asked && report != null && Sightings.in(report, data).content() == Content.MISSING;
-    boolean written =
-        NodePins.has(node, data.key()) && !NodePins.note(node, data.key()).unwritten();
+    boolean written = NodePins.isWritten(node, data.key());
     DataPlace place =
         new DataPlace(!lacks ? Presence.UNKNOWN : written ? Presence.GONE : Presence.UNWRITTEN);
     place.nodes.add(node);

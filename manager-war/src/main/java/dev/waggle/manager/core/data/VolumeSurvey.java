@@ -98,10 +98,7 @@ public final class VolumeSurvey {
     for (Node node : nodes()) {
       DataReport report = inventory.reports().get(node.id());
       if (report == null) {
-        silent.add(
-            node.displayName()
-                + " "
-                + inventory.silent().getOrDefault(node.id(), "does not answer"));
+        silent.add(inventory.whySilent(node));
       } else {
         collect(places, node, report, shared);
         report.volumes().stream()

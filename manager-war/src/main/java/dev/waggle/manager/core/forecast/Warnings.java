@@ -114,10 +114,11 @@ final class Warnings {
                   .map(status -> " would not begin: it " + status.message() + ".")
                   .orElse(" would not finish while its new tasks are pending."));
     }
-    new DataAdvice(last, pins, service)
-        .trouble()
-        .filter(any -> stops)
-        .ifPresent(text -> all.add("Service " + name + ": " + text + "."));
+    if (stops) {
+      new DataAdvice(last, pins, service)
+          .trouble()
+          .ifPresent(text -> all.add("Service " + name + ": " + text + "."));
+    }
     if (hasLocalData(last, service) && effect.moves().stream().anyMatch(Moves::changeNode)) {
       all.add(
           "Tasks of "

@@ -1,7 +1,6 @@
 package dev.waggle.manager.core.restart;
 
 import dev.waggle.manager.core.slot.DesiredState;
-import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Task;
@@ -28,9 +27,8 @@ final class Predecessors {
   }
 
   private static boolean mayRun(ClusterState state, Task task) {
-    return !task.state().isBefore(TaskState.ASSIGNED)
-        && (!task.state().isTerminal() || isEvictedContainer(task))
-        && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
+    return RestartRule.mayStillRun(state, task)
+        && (!task.state().isTerminal() || isEvictedContainer(task));
   }
 
   /** It counts as rejected, but has yet to stop like any other. */

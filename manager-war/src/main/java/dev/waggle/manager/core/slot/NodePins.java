@@ -30,6 +30,11 @@ public final class NodePins {
     return notes(node).getOrDefault(key, PinNote.NONE);
   }
 
+  /** Whether the node has a pin for data that is known to have existed there. */
+  public static boolean isWritten(Node node, String key) {
+    return has(node, key) && !note(node, key).unwritten();
+  }
+
   /** What the pin stands for, also if no service mounts it. */
   public static LocalData data(Node node, String key) {
     Optional<String> path = note(node, key).path();

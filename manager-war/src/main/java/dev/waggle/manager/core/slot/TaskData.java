@@ -52,11 +52,9 @@ public record TaskData(ClusterState state, Task task) {
 
   private boolean isOfSlot(String volume) {
     return state
-            .specOf(task)
-            .filter(
-                spec -> volume.startsWith(AnonymousVolumes.prefix(spec.serviceName(), task.slot())))
-            .isPresent()
-        && AnonymousVolumes.serviceOf(volume).isPresent();
+        .specOf(task)
+        .filter(spec -> AnonymousVolumes.isOfSlot(volume, spec.serviceName(), task.slot()))
+        .isPresent();
   }
 
   boolean pinsKept() {
@@ -124,10 +122,7 @@ public record TaskData(ClusterState state, Task task) {
         Stream.concat(pinnedHere().map(LocalData::key), ofSlot.stream().filter(any -> keeps))
             .distinct()
             .toList();
-    List<String> expected =
-        pinned.stream()
-            .filter(key -> NodePins.has(node, key) && !NodePins.note(node, key).unwritten())
-            .toList();
+    List<String> expected = pinned.stream().filter(key -> NodePins.isWritten(node, key)).toList();
     return Optional.of(new DataGuard(pinned, expected, keeps))
         .filter(any -> keeps || !pinned.isEmpty());
   }

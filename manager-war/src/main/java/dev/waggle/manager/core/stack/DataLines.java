@@ -81,7 +81,7 @@ final class DataLines {
           .all()
           .add(
               Note.info(
-                  "a service stays on the node of its data, also of its image's VOLUME, and waits while that node is away. For a cache put  "
+                  "a service stays on the node of its data, also of its image's VOLUME, and waits while that node is away. For a cache put "
                       + DataAdvice.PER_NODE
                       + " into the volume's labels, or for all data of a service into its deploy.labels"));
     }
@@ -189,7 +189,7 @@ final class DataLines {
     String name = node.displayName();
     if (seen.filter(all -> !all.isOn(node.id()) && !all.silent().containsKey(node.id())).isPresent()
         && DataSearch.nodesOf(after.state()).contains(node)) {
-      return NodePins.has(node, data.key()) && !NodePins.note(node, data.key()).unwritten()
+      return NodePins.isWritten(node, data.key())
           ? "is gone from " + name + ", and no task starts until it is restored or created"
           : "new and empty on " + name;
     }

@@ -93,10 +93,7 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
     return inventory.reports().values().stream()
         .flatMap(report -> report.volumes().stream())
         .map(DataReport.VolumeCopy::name)
-        .filter(
-            name ->
-                name.startsWith(AnonymousVolumes.prefix(service, slot))
-                    && AnonymousVolumes.serviceOf(name).isPresent())
+        .filter(name -> AnonymousVolumes.isOfSlot(name, service, slot))
         .distinct()
         .limit(MAX_KEPT)
         .map(LocalData::volume)

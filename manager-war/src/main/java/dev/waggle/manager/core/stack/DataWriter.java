@@ -93,7 +93,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
       refuse(
           service,
           open.why()
-              + ". If each node may have its own, give the volume, or the service for all its data, the label  "
+              + ". If each node may have its own, give the volume, or the service for all its data, the label "
               + DataAdvice.PER_NODE);
     }
     location.store(draft, context.wallClock(), pins);

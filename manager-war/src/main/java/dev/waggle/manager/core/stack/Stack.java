@@ -138,7 +138,7 @@ public record Stack(ClusterState state, String name) {
 
   /** A service's name as its file has it. */
   String shortName(String service) {
-    return service.startsWith(name + "_") ? service.substring(name.length() + 1) : service;
+    return StackName.shortName(name, service);
   }
 
   /** What runs. */

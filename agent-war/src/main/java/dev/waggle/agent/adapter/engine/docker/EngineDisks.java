@@ -14,6 +14,7 @@ import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.stack.StackName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -170,7 +171,7 @@ final class EngineDisks {
         task ? labels.path(ContainerName.TASK_LABEL).asText("") : "",
         project,
         task
-            ? shortName(project, labels.path(SERVICE).asText(""))
+            ? StackName.shortName(project, labels.path(SERVICE).asText(""))
             : labels.path("com.docker.compose.service").asText(""),
         mounts(listed));
   }
@@ -194,10 +195,6 @@ final class EngineDisks {
                     : AnonymousVolumes.serviceOf(mount.source()).equals(service))
         .map(UsedMount::source)
         .toList();
-  }
-
-  static String shortName(String stack, String service) {
-    return service.startsWith(stack + "_") ? service.substring(stack.length() + 1) : service;
   }
 
   private static List<UsedMount> mounts(JsonNode container) {

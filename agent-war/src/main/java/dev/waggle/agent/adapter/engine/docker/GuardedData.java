@@ -17,6 +17,7 @@ import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
 import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.spec.volume.VolumeOptions;
+import dev.waggle.model.stack.StackName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -78,7 +79,7 @@ final class GuardedData {
   private boolean isPredecessor(DataUser user) {
     return user.isOfCompose()
         && (user.project().equals(stack())
-            || user.service().equals(EngineDisks.shortName(stack(), task.serviceName())));
+            || user.service().equals(StackName.shortName(stack(), task.serviceName())));
   }
 
   /** Another project may mount a directory above it for reasons of its own. */

@@ -109,12 +109,13 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
           Note.info(
               "the stack had the dialect docker before it was removed, which may read passwords in env files otherwise: --dialect docker keeps that"));
     }
+    Set<String> bound = stack.memory().directories().keySet();
     loaded.binds().stream()
         .filter(
             bind ->
                 dialect == Dialect.COMPOSE
                     && bind.relative()
-                        .filter(stack.memory().directories()::containsKey)
+                        .filter(bound::contains)
                         .map(request.files()::get)
                         .filter(file -> file.size() > 0)
                         .isPresent())
