@@ -118,6 +118,23 @@ def watch(*query: str) -> None:
     beside(repeat)
 
 
+def watch_anew(*query: str) -> None:
+    """The same from a new port each time, as an engine asks. A lost query counts as an answer."""
+    answers = kept["watch"] = set()
+
+    def repeat() -> None:
+        port = WATCH_PORT
+        while kept.get("watch") is answers:
+            port += 1
+            try:
+                answers.add(dig(*query, source_port=port))
+            except OSError as error:
+                answers.add(repr(error))
+            time.sleep(0.002)
+
+    beside(repeat)
+
+
 def watched() -> str:
     """The different answers since `watch`."""
     return ",".join(sorted(kept.pop("watch")))
@@ -140,7 +157,7 @@ def slow_dns(address: str) -> None:
 
 
 COMMANDS = {"ask": lambda *where: keep("", "tcp", *where), "open": keep, "again": again, "dig": dig, "serve": serve,
-            "bound": bound, "send": send, "watch": watch, "watched": watched,
+            "bound": bound, "send": send, "watch": watch, "watch_anew": watch_anew, "watched": watched,
             "slowdns": slow_dns}
 serve(80)
 for order in sys.stdin:

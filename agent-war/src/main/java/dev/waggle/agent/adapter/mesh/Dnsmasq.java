@@ -30,6 +30,8 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
   private static final Logger LOG = System.getLogger(Dnsmasq.class.getName());
   private static final Path NULL_DEVICE = Path.of("/dev/null");
   private static final Pattern VERSION = Pattern.compile("version 2\\.([0-9]{1,4})");
+  private static final Pattern DELETED_CODE =
+      Pattern.compile("(?m) r-xp [^/\\n]*/(?!memfd:|dev/).* \\(deleted\\)$");
   private static final int FIRST_WITH_FILTER = 90;
   private static final int NOBODY = 65534;
   private static final Duration POLL = Duration.ofMillis(10);
@@ -135,6 +137,11 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
   /** Whether it runs or waits for a processor just now. */
   static boolean isBusy(ProcessHandle process) {
     return HostFiles.read(Path.of("/proc", String.valueOf(process.pid()), "stat")).contains(") R ");
+  }
+
+  /** Whether an upgrade has replaced the program or a library that it runs. */
+  static boolean isOutdated(ProcessHandle process) {
+    return DELETED_CODE.matcher(HostFiles.read(Path.of("/proc/" + process.pid(), "maps"))).find();
   }
 
   /** Has them read their files again. */

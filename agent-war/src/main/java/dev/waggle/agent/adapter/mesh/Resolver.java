@@ -96,9 +96,9 @@ final class Resolver {
   }
 
   void end() {
-    Dnsmasq.end(process);
-    // An open socket would stay with this port, and find the next resolver there.
+    // An open socket would stay with this port, and find nobody or the next resolver there.
     Programs.run("conntrack -D -p udp --orig-port-dst 53 --reply-port-src " + port);
+    Dnsmasq.end(process);
     files.delete();
     HostFiles.delete(pidFile);
   }

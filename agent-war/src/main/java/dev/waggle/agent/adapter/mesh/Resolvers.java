@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,6 +50,7 @@ final class Resolvers {
   /** Those that are in use, the shared ones first. */
   private final Map<Role, Resolver> used = new LinkedHashMap<>();
 
+  private final ResolverUpgrades upgrades = new ResolverUpgrades(running);
   private final Set<String> troubles = new TreeSet<>();
   private Set<Resolver> usedBefore = new HashSet<>();
 
@@ -73,6 +72,7 @@ final class Resolvers {
       Dnsmasq program, Set<NameView> views, Catalog catalog, boolean repair) {
     if (repair) {
       find();
+      upgrades.check();
     }
     troubles.clear();
     usedBefore = new HashSet<>(used.values());
@@ -92,6 +92,7 @@ final class Resolvers {
       use(program, new Role(view, false), catalog, "DNS for services does not work: ")
           .ifPresent(resolver -> found.put(view, resolver.port()));
     }
+    upgrades.trouble().ifPresent(troubles::add);
     return found;
   }
 
@@ -116,6 +117,7 @@ final class Resolvers {
     postponed |= tellEach(program, catalog, Role::shared);
     if (repair) {
       usedBefore.addAll(used.values());
+      usedBefore.addAll(upgrades.replaced());
       endAllBut(usedBefore);
     }
     return postponed;
@@ -158,10 +160,10 @@ final class Resolvers {
     List<String> options = program.options(role.view().outside().size());
     // Other options make another name, so the resolvers of an older version are replaced.
     String kind = role.toString() + options + (role.shared() ? "parts by address" : "");
-    String name = "names-" + UUID.nameUUIDFromBytes(kind.getBytes(StandardCharsets.UTF_8));
+
     try {
       Resolver resolver =
-          running.computeIfAbsent(name, none -> start(program, name, options, role, catalog));
+          upgrades.resolver(kind, name -> start(program, name, options, role, catalog));
       used.put(role, resolver);
       return Optional.of(resolver);
     } catch (NetworkFailure e) {

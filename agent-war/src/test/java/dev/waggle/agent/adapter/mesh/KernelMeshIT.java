@@ -120,6 +120,11 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   }
 
   @Test
+  void an_upgraded_dnsmasq_takes_over_and_no_lookup_is_lost() throws IOException {
+    new NameScenes(machines).upgrade();
+  }
+
+  @Test
   void the_world_and_its_names_are_open_to_all_but_internal_networks() {
     for (String name : List.of("far.example", "www.bank.example", "shop.web")) {
       assertThat(machines.dig("shopdb", name + " A")).as(name).isEqualTo("NOERROR 10.71.0.9");

@@ -104,6 +104,10 @@ final class MeshHost implements AutoCloseable {
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
+  Path standInFile(String program) {
+    return programs.resolve(program);
+  }
+
   void removeStandIn(String program) throws IOException {
     Files.delete(programs.resolve(program));
   }

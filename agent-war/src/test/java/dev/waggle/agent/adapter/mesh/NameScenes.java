@@ -7,6 +7,7 @@ import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
 import dev.waggle.agent.core.network.DnsClients.Place;
 import dev.waggle.agent.core.network.Shop;
+import dev.waggle.agent.os.Programs;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.ServiceRow;
@@ -169,6 +170,47 @@ final class NameScenes {
     assertThat(world.peer("late", "dig 127.0.0.11 web A")).isEqualTo("NOERROR 192.0.2.11");
     assertThat(world.sh("late", "cat /proc/sys/net/ipv4/conf/*/route_localnet"))
         .doesNotContain("1");
+  }
+
+  void upgrade() throws IOException {
+    MeshHost host = machines.host(1);
+    String copy = "'" + host.standInFile("dnsmasq") + "'";
+    String install = "cp --remove-destination %s " + copy;
+    host.sh(install.formatted(Programs.path("dnsmasq")));
+    try {
+      world.kill("host1", "dnsmasq");
+      await().atMost(BUDGET).until(() -> programs().isEmpty());
+      assertThat(machines.apply(1, Shop.TABLE, true)).isEmpty();
+      List<String> before = programs();
+      world.peer("web1", "watch_anew 10.200.1.1 web A");
+
+      host.sh(install.formatted("/bin/false"));
+      assertThat(machines.apply(1, Shop.TABLE, true)).contains("the new dnsmasq does not start");
+      assertThat(programs()).hasSameSizeAs(before).allMatch(file -> file.endsWith("(deleted)"));
+
+      for (int upgrade = 0; upgrade < 2; upgrade++) {
+        host.sh(install.formatted(Programs.path("dnsmasq")));
+        await()
+            .atMost(BUDGET)
+            .untilAsserted(
+                () -> {
+                  assertThat(machines.apply(1, Shop.TABLE, true)).isEmpty();
+                  assertThat(programs()).isEqualTo(before);
+                });
+      }
+      assertThat(world.peer("web1", "watched")).isEqualTo("NOERROR 10.200.1.2");
+    } finally {
+      // Not deleted: the resolvers would be replaced during another scene.
+      host.sh("mv " + copy + " " + copy + ".old");
+    }
+  }
+
+  /** The file that each resolver runs. */
+  private List<String> programs() {
+    return world
+        .sh("host1", FILES + "for p in $(cat names-*.pid); do readlink /proc/$p/exe || :; done")
+        .lines()
+        .toList();
   }
 
   void strangers() {

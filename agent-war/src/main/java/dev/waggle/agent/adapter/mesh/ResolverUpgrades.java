@@ -1,0 +1,90 @@
+package dev.waggle.agent.adapter.mesh;
+
+import dev.waggle.agent.core.network.NetworkFailure;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Replaces the resolvers that run an outdated {@code dnsmasq}. A role has two names for its files,
+ * so the new resolver listens before the old one loses its queries. Confined to one thread.
+ */
+final class ResolverUpgrades {
+  /** Each start delays the other changes of the mesh. */
+  private static final int MAX_PER_CHECK = 8;
+
+  private final Map<String, Resolver> running;
+  private Set<Resolver> outdated = Set.of();
+  private final Set<Resolver> replaced = new HashSet<>();
+  private Optional<String> trouble = Optional.empty();
+
+  /**
+   * @param running by the names of their files; gets those that are started
+   */
+  ResolverUpgrades(Map<String, Resolver> running) {
+    this.running = running;
+  }
+
+  void check() {
+    outdated =
+        running.values().stream()
+            .filter(resolver -> Dnsmasq.isOutdated(resolver.process()))
+            .collect(Collectors.toSet());
+    replaced.clear();
+    trouble = Optional.empty();
+  }
+
+  /**
+   * The resolver to use. An outdated one serves until its successor runs.
+   *
+   * @param kind tells the role and the options
+   * @param start starts a resolver whose files have that name
+   */
+  Resolver resolver(String kind, Function<String, Resolver> start) {
+    List<String> names = List.of(name(kind), name(kind + "successor"));
+    Resolver best =
+        names.stream()
+            .flatMap(name -> Stream.ofNullable(running.get(name)))
+            .min(Comparator.comparing(outdated::contains))
+            .orElseGet(() -> running.computeIfAbsent(names.get(0), start));
+    Optional<String> free = names.stream().filter(name -> !running.containsKey(name)).findFirst();
+    if (!outdated.contains(best)
+        || free.isEmpty()
+        || trouble.isPresent()
+        || replaced.size() >= MAX_PER_CHECK) {
+      return best;
+    }
+    try {
+      Resolver successor = running.computeIfAbsent(free.get(), start);
+      replaced.add(best);
+      return successor;
+    } catch (NetworkFailure e) {
+      trouble =
+          Optional.of(
+              "the new dnsmasq does not start (%s), so the old one runs on: reinstall its package"
+                  .formatted(e.text()));
+      return best;
+    }
+  }
+
+  /** Since the last check. They still finish their queries. */
+  Set<Resolver> replaced() {
+    return replaced;
+  }
+
+  Optional<String> trouble() {
+    return trouble;
+  }
+
+  private static String name(String kind) {
+    return "names-" + UUID.nameUUIDFromBytes(kind.getBytes(StandardCharsets.UTF_8));
+  }
+}
