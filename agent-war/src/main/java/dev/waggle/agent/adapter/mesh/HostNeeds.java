@@ -4,10 +4,12 @@ import dev.waggle.agent.core.mesh.MeshRules;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.node.Confinement;
+import dev.waggle.node.Distribution;
 import dev.waggle.node.KernelTrial;
 import dev.waggle.node.MeshPrograms;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -16,6 +18,8 @@ final class HostNeeds {
   static final Confinement CONFINEMENT =
       new Confinement(file -> HostFiles.read(Path.of("/", file)));
 
+  private static final Distribution DISTRIBUTION =
+      Distribution.of(file -> HostFiles.read(Path.of("/", file)));
   private static final int NET_ADMIN = 12;
   private static final int SYS_ADMIN = 21;
 
@@ -23,7 +27,8 @@ final class HostNeeds {
 
   /** What is missing, and what to type. */
   static Optional<String> lack() {
-    return lack(hasCapability(NET_ADMIN), program -> Programs.find(program).isPresent())
+    return lack(
+            hasCapability(NET_ADMIN), program -> Programs.find(program).isPresent(), DISTRIBUTION)
         .or(HostNeeds::lackOfKernel);
   }
 
@@ -42,7 +47,8 @@ final class HostNeeds {
                 .formatted(trial.subject(), why, trial.module()));
   }
 
-  static Optional<String> lack(boolean privileged, Predicate<String> installed) {
+  static Optional<String> lack(
+      boolean privileged, Predicate<String> installed, Distribution distribution) {
     if (!privileged) {
       // docker service ps shows only the first 30 characters, and service create 74.
       return Optional.of(
@@ -51,7 +57,15 @@ final class HostNeeds {
               + " --networks local");
     }
     return MeshPrograms.missing(installed)
-        .map(it -> "overlay networks need " + it.names() + ": apt-get install " + it.packages());
+        .map(
+            it ->
+                "overlay networks need " + it.names() + ": " + distribution.install(it.programs()));
+  }
+
+  /** Not every distribution has wireguard-go, so it is named only where it is needed. */
+  static String lackOfWireGuard(boolean inKernel) {
+    return "encrypted networks need WireGuard: "
+        + DISTRIBUTION.install(inKernel ? List.of("wg") : List.of("wg", "wireguard-go"));
   }
 
   static boolean kernelHasWireGuard() {

@@ -26,8 +26,6 @@ import java.util.OptionalInt;
  * WireGuard itself changes the keys of the traffic every two minutes.
  */
 final class WireGuard {
-  static final String MISSING =
-      "encrypted networks need WireGuard: apt-get install wireguard-tools wireguard-go";
 
   /** What VXLAN adds to a packet, in bytes. */
   private static final int WRAPPING = 50;
@@ -78,7 +76,7 @@ final class WireGuard {
     }
     NodeRow here = plan.machines().here();
     if (publicKey().isEmpty()) {
-      throw new NetworkFailure(MISSING);
+      throw new NetworkFailure(HostNeeds.lackOfWireGuard(isInKernel()));
     }
     if (!publicKey.equals(here.tunnelKey())) {
       throw new NetworkFailure(
@@ -178,12 +176,11 @@ final class WireGuard {
   }
 
   private boolean isInstalled() {
-    if (Programs.find("wg").isEmpty()) {
-      return false;
-    }
-    if (Programs.find("wireguard-go").isPresent()) {
-      return true;
-    }
+    return Programs.find("wg").isPresent()
+        && (Programs.find("wireguard-go").isPresent() || isInKernel());
+  }
+
+  private boolean isInKernel() {
     inKernel = inKernel.or(() -> Optional.of(HostNeeds.kernelHasWireGuard()));
     return inKernel.orElseThrow();
   }

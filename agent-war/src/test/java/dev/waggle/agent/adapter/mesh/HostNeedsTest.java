@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.node.Confinement;
+import dev.waggle.node.Distribution;
 import dev.waggle.node.KernelTrial;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -10,21 +11,26 @@ import org.junit.jupiter.api.Test;
 class HostNeedsTest {
   @Test
   void missing_programs_are_named_with_their_packages() {
-    assertThat(HostNeeds.lack(true, Set.of("ip", "bridge", "conntrack")::contains))
+    assertThat(
+            HostNeeds.lack(
+                true, Set.of("ip", "bridge", "conntrack")::contains, Distribution.DEBIAN))
         .contains("overlay networks need nft, dnsmasq: apt-get install nftables dnsmasq-base");
-    assertThat(HostNeeds.lack(true, program -> true)).isEmpty();
+    assertThat(HostNeeds.lack(true, program -> true, Distribution.DEBIAN)).isEmpty();
   }
 
   @Test
   void an_ordinary_user_is_not_sent_to_install_anything() {
-    assertThat(HostNeeds.lack(false, program -> false).orElseThrow())
+    assertThat(HostNeeds.lack(false, program -> false, Distribution.DEBIAN).orElseThrow())
         .contains("root", "--networks local", "mode=host")
         .doesNotContain("apt-get");
   }
 
   @Test
   void what_an_ordinary_user_can_do_fits_the_line_that_service_create_shows() {
-    assertThat(HostNeeds.lack(false, program -> false).orElseThrow().substring(0, 74))
+    assertThat(
+            HostNeeds.lack(false, program -> false, Distribution.DEBIAN)
+                .orElseThrow()
+                .substring(0, 74))
         .contains("--publish mode=host,published=N,target=N");
   }
 

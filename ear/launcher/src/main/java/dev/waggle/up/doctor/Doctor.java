@@ -42,6 +42,7 @@ public final class Doctor {
     findings.add(Software.java(java, System.getProperty("os.arch")));
     findings.add(
         Software.server(
+            machine,
             Integer.parseInt(given.getOrDefault("payara", "6")),
             java,
             given.getOrDefault("typed", "").equals("bin/waggle")));

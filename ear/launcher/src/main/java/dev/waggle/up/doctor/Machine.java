@@ -2,6 +2,7 @@ package dev.waggle.up.doctor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.node.Distribution;
 import dev.waggle.node.Threads;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,6 +71,11 @@ record Machine(Path root, List<Path> path) {
   /** Whether a network device has a name that begins so. */
   boolean hasDevice(String prefix) {
     return read("proc/self/net/dev").lines().anyMatch(line -> line.strip().startsWith(prefix));
+  }
+
+  /** The command that installs these programs here. */
+  String install(List<String> programs) {
+    return Distribution.of(this::read).install(programs);
   }
 
   Optional<Path> program(String name) {

@@ -45,7 +45,7 @@ final class MeshNeeds {
                 fail(
                     "programs",
                     "overlay networks and published ports need " + missing.names(),
-                    "apt-get install --no-install-recommends " + missing.packages()))
+                    machine.install(missing.programs())))
         .orElse(ok("programs", MeshPrograms.ALL.names()));
   }
 
@@ -108,17 +108,14 @@ final class MeshNeeds {
     boolean inKernel = tried(KernelTrial.WIREGUARD).isEmpty();
     List<String> missing = new ArrayList<>();
     if (machine.program("wg").isEmpty()) {
-      missing.add("wireguard-tools");
+      missing.add("wg");
     }
     if (!inKernel && machine.program("wireguard-go").isEmpty()) {
       missing.add("wireguard-go");
     }
     return missing.isEmpty()
         ? ok(KERNEL, inKernel ? "wireguard" : "no wireguard, but wireguard-go replaces it")
-        : warn(
-            "programs",
-            "encrypted networks need WireGuard",
-            "apt-get install --no-install-recommends " + String.join(" ", missing));
+        : warn("programs", "encrypted networks need WireGuard", machine.install(missing));
   }
 
   /** The node sets what it needs, so only what it cannot set or does not own is wrong. */

@@ -48,11 +48,11 @@ final class Software {
    * @param payara the major version of the server that was built in
    * @param rebuilds whether this is a clone, which builds the server that suits its Java
    */
-  static Finding server(int payara, int java, boolean rebuilds) {
+  static Finding server(Machine machine, int payara, int java, boolean rebuilds) {
     String server = "Payara Micro " + payara;
     List<String> remedy = new ArrayList<>();
     if (java < JAVA_OF_FIXED_SERVER && (rebuilds || payara >= FIXED_SERVER)) {
-      remedy.add("apt-get install openjdk-21-jdk-headless   # from Debian 13 and Ubuntu 22.04 on");
+      remedy.add(machine.install(List.of("javac")));
     }
     if (payara >= FIXED_SERVER) {
       return remedy.isEmpty()
@@ -78,7 +78,10 @@ final class Software {
             : ok(ENGINE, "not needed with --runtime process"));
     if (machine.program("docker").isEmpty()) {
       findings.add(
-          warn("programs", "the docker command is not installed", "apt-get install docker.io"));
+          warn(
+              "programs",
+              "the docker command is not installed",
+              machine.install(List.of("docker"))));
     }
     return findings;
   }
@@ -90,7 +93,7 @@ final class Software {
       String text = "no Docker Engine at " + url + " (others: --engine, --runtime process)";
       return machine.program("dockerd").isPresent()
           ? fail(ENGINE, text, start)
-          : fail(ENGINE, text, "apt-get install docker.io", start);
+          : fail(ENGINE, text, machine.install(List.of("dockerd")), start);
     }
     if (!Files.isWritable(socket)) {
       String user = System.getProperty("user.name");
@@ -103,7 +106,7 @@ final class Software {
     try {
       HttpAnswer answer = new LocalHttp(socket).get("/info", LIMIT);
       if (answer.isSuccess()) {
-        return judged(EngineJson.api().fromJson(answer.body(), Info.class), url);
+        return judged(machine, EngineJson.api().fromJson(answer.body(), Info.class), url);
       }
       why = "status " + answer.status();
     } catch (IOException | MalformedJsonException e) {
@@ -113,11 +116,11 @@ final class Software {
         ENGINE, "the engine at " + url + " does not answer: " + why, "systemctl restart docker");
   }
 
-  private static Finding judged(Info info, String url) {
+  private static Finding judged(Machine machine, Info info, String url) {
     String engine = "Docker Engine " + info.serverVersion();
     String major = info.serverVersion().replaceFirst("\\D.*", "");
     if (major.matches("\\d{1,4}") && Integer.parseInt(major) < OLDEST_ENGINE) {
-      return fail(ENGINE, engine + " is older than 20.10", "apt-get install docker.io");
+      return fail(ENGINE, engine + " is older than 20.10", machine.install(List.of("dockerd")));
     }
     if (info.swarm().filter(own -> !own.localNodeState().matches("|inactive")).isPresent()) {
       return warn(

@@ -42,6 +42,7 @@ class DoctorTest {
     file("proc/self/status", "Uid:\t0\t0\t0\t0\nGid:\t0");
     file("proc/sys/net/ipv4/ip_forward", "0");
     file("proc/sys/kernel/osrelease", "6.1.0-1");
+    file("etc/os-release", "ID=debian");
   }
 
   private Path file(String name, String text) throws IOException {
@@ -87,13 +88,38 @@ class DoctorTest {
           .contains(
               "FAIL engine no Docker Engine",
               "\n apt-get install docker.io\n systemctl enable --now docker\n",
-              "\n apt-get install --no-install-recommends iproute2 nftables conntrack dnsmasq-base\n",
+              "\n apt-get install iproute2 nftables conntrack dnsmasq-base\n",
               "unknown kernel",
               "FAIL ports cannot listen on 127.0.0.1:" + port,
               "\n ss -ltnp 'sport = :" + port + "'\n",
               "unknown clock");
-      assertThat(root.toFile().list()).containsExactly("proc");
+      assertThat(root.toFile().list()).containsExactlyInAnyOrder("etc", "proc");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ID=debian;VERSION_ID=\"12\", apt-get install, docker.io, iproute2 nftables conntrack dnsmasq-base",
+    "ID=debian;VERSION_ID=\"13\", apt-get install, docker-cli, iproute2",
+    "ID=ubuntu;ID_LIKE=debian;VERSION_ID=\"24.04\", apt-get install, docker.io, iproute2",
+    "ID=\"rocky\";ID_LIKE=\"rhel centos fedora\", dnf install, docker-ce-cli, iproute nftables conntrack-tools dnsmasq",
+    "ID=arch, use your package manager to install, docker, iproute2"
+  })
+  void a_hint_names_the_packages_of_this_distribution(
+      String release, String install, String docker, String mesh) throws IOException {
+    file("etc/os-release", release.replace(';', '\n'));
+    Report report =
+        Doctor.examine(
+            machine,
+            Map.of(
+                "data",
+                root.resolve("data").toString(),
+                "engine",
+                "unix://" + root.resolve("none")));
+
+    assertThat(text(report.findings()))
+        .contains("is not installed\n " + install + " " + docker, install + " " + mesh);
+    assertThat(text(report.findings()).contains("apt-get")).isEqualTo(install.startsWith("apt"));
   }
 
   @Test
@@ -197,7 +223,7 @@ class DoctorTest {
   })
   void the_server_of_the_build_is_judged_and_not_the_java(
       int payara, int java, boolean clone, Level level, String said) {
-    Finding finding = Software.server(payara, java, clone);
+    Finding finding = Software.server(machine, payara, java, clone);
 
     assertThat(finding.level()).isEqualTo(level);
     assertThat(text(List.of(finding))).contains(said);
