@@ -96,7 +96,7 @@
                   <fileset dir="${waggle.root}" includes="README.md docs/"/>
                 </copy>
                 <copy todir="${stage}/tree/share/waggle">
-                  <fileset dir="src" includes="*.service *.timer waggle.default"/>
+                  <fileset dir="src" includes="*.service *.timer waggle.default needrestart.conf"/>
                 </copy>
                 <java classname="dev.waggle.dist.Stage" fork="true" failonerror="true">
                   <classpath refid="maven.runtime.classpath"/>
@@ -169,7 +169,7 @@
             <data>
               <type>directory</type>
               <src>${stage}/tree/share</src>
-              <excludes>waggle/*.service,waggle/*.timer</excludes>
+              <excludes>waggle/*.service,waggle/*.timer,waggle/needrestart.conf</excludes>
               <mapper>
                 <type>perm</type>
                 <prefix>/usr/share</prefix>
@@ -196,6 +196,12 @@
               <type>file</type>
               <src>src/deb/lintian-overrides</src>
               <dst>/usr/share/lintian/overrides/waggle</dst>
+            </data>
+            <data>
+              <type>file</type>
+              <src>src/needrestart.conf</src>
+              <dst>/etc/needrestart/conf.d/waggle.conf</dst>
+              <conffile>true</conffile>
             </data>
             <data>
               <type>link</type>

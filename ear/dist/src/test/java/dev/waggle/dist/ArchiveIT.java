@@ -100,6 +100,18 @@ class ArchiveIT {
   }
 
   @Test
+  void needrestart_is_told_to_leave_the_node_alone() {
+    assertThat(HERE.run("dpkg-deb -I '%s' conffiles", PACKAGE))
+        .isEqualTo("/etc/needrestart/conf.d/waggle.conf");
+    String verdicts =
+        """
+    perl -e 'do shift; "waggle.service" =~ $_ and print $nrconf{override_rc}{$_}
+      for keys %%{$nrconf{override_rc}}' %s/share/waggle/needrestart.conf
+    """;
+    assertThat(HERE.run(verdicts, tree)).isEqualTo("0");
+  }
+
+  @Test
   void no_link_of_the_shipped_pages_leads_out_of_them() {
     assertThat(
             HERE.run(

@@ -65,6 +65,15 @@ class ScriptInstalledTest {
     assertThat(typed("JAVA_HOME=/nowhere " + NODE)).endsWith("its own\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({"17, VFORK", "25, FORK"})
+  void a_node_starts_programs_without_the_helper_that_an_upgrade_of_java_replaces(
+      int java, String mechanism) throws Exception {
+    typed("echo 'JAVA_VERSION=\"" + java + "\"' >jdk/release");
+
+    assertThat(typed(NODE)).contains("-Djdk.lang.Process.launchMechanism=" + mechanism);
+  }
+
   @Test
   void stack_gets_the_callers_variables_and_a_locale_for_accents() throws Exception {
     String said =
