@@ -16,7 +16,7 @@ ITS = $(MVN) verify -Pfull,rest -Dwaggle.skip.units -Dspotless.check.skip -Dfail
 # and JAVA=21 only the first.
 DIST = $(MVN) -Pdist $(if $(filter 17,$(JAVA)),'-P!payara-7') $(if $(filter 17 21,$(JAVA)),'-P!runtime') -pl ear/dist -am
 
-.PHONY: help quick lint verify full suite sim compat compat-record golden faults chaos soak upgrade app-servers bench jmh format reproducible dist dist-test image
+.PHONY: help quick lint verify full suite sim compat compat-record golden faults chaos soak upgrade app-servers bench jmh format reproducible dist dist-test real-host image
 
 help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
@@ -93,6 +93,10 @@ image: dist ## import the container image waggle:VERSION into the engine that do
 dist-test: ## install, upgrade, remove and purge the package in a fresh Debian under systemd, and run the image there. SUITE=trixie picks the Debian (needs root, mmdebstrap and systemd-container)
 	$(DIST) verify -Dtest='dev.waggle.dist.*Test' -Dsurefire.failIfNoSpecifiedTests=false \
 	  -Dit.test=ArchiveIT,DebianIT -Dfailsafe.failIfNoSpecifiedTests=false $(if $(SUITE),-Dwaggle.dist.suite=$(SUITE))
+
+real-host: dist ## boot the package in an emulated Debian, and take it through firewalld, apt, a restart of the engine and a reboot. VM_DIR=DIR keeps that Debian for the next run, SCENE='a_reboot*' picks scenes (needs JDK 25, root, mmdebstrap and qemu-system-x86)
+	$(ITS) '-Dit.test=RealHostIT$(SCENE:%=#%)' '-Dwaggle.vm.dir=$(abspath $(VM_DIR))' \
+	  "-Dwaggle.deb=$$(ls -t '$(CURDIR)'/target/dist/*_amd64.deb | head -n 1)"
 
 bench: dist ## measure the documented figures on Waggle and on a real Docker swarm, and on the newest archive with its own Java if target/dist has one (needs dockerd and root)
 	bench/run $$(ls -t target/dist/*+jre*.tar.gz 2>/dev/null | sed -n '1s/^/--beside package=/p')

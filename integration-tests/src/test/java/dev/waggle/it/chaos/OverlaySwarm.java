@@ -232,10 +232,14 @@ final class OverlaySwarm implements AutoCloseable {
     return docker("node inspect -f '{{.Status.Message}}' " + hosts.name(host));
   }
 
-  /** Each poll starts programs, so it polls seldom. */
   static void soon(ThrowingRunnable assertion) {
+    within(Duration.ofMinutes(2), assertion);
+  }
+
+  /** Each poll starts programs, so it polls seldom. */
+  static void within(Duration limit, ThrowingRunnable assertion) {
     await()
-        .atMost(Duration.ofMinutes(2))
+        .atMost(limit)
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(700))
         .pollInSameThread()
