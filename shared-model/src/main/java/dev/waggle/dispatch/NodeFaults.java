@@ -18,4 +18,9 @@ public record NodeFaults(boolean engineAway, boolean engineGone, List<NetworkId>
   public NodeFaults {
     broken = Copies.of(broken);
   }
+
+  /** How the error of a task begins that waits for this network. The leader goes by it. */
+  public static String waitingFor(String network) {
+    return "network " + network + ": ";
+  }
 }

@@ -1,10 +1,12 @@
 package dev.waggle.agent.app.network;
 
 import dev.waggle.agent.core.network.DataPlane;
+import dev.waggle.agent.core.network.FailedNetworks;
 import dev.waggle.agent.core.network.Reach;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.MemberRow.Duty;
@@ -51,6 +53,7 @@ public final class NetworkCoordinator {
   private Optional<Standing> standing = Optional.empty();
   private Optional<Site> kept = Optional.empty();
   private Optional<LeaseClaims> leases = Optional.empty();
+  private final FailedNetworks failed = new FailedNetworks();
   private boolean hasWhole;
   private boolean inSession;
   private long apartSinceNanos = System.nanoTime();
@@ -173,9 +176,12 @@ public final class NetworkCoordinator {
 
   /** The networks that do not work on this node, in the order of their ids. */
   public synchronized List<NetworkId> broken() {
-    return standing.map(Standing::unready).orElse(Map.of()).entrySet().stream()
-        .filter(network -> !network.getValue().equals(DataPlane.UNDER_WAY))
-        .map(Map.Entry::getKey)
+    Stream<NetworkId> unready =
+        standing.map(Standing::unready).orElse(Map.of()).entrySet().stream()
+            .filter(network -> !network.getValue().equals(DataPlane.UNDER_WAY))
+            .map(Map.Entry::getKey);
+    return Stream.concat(unready, failed.at(System.nanoTime()).stream())
+        .distinct()
         .sorted()
         .toList();
   }
@@ -304,15 +310,7 @@ public final class NetworkCoordinator {
                 .flatMap(site -> site.busy().stream())
                 .anyMatch(row -> row.id().equals(network));
     until(() -> ready.getAsBoolean() || standing.flatMap(Standing::lack).isPresent(), most);
-    return ready.getAsBoolean()
-        ? Optional.empty()
-        : standing
-            .flatMap(
-                now ->
-                    now.lack()
-                        .or(now::fault)
-                        .or(() -> Optional.ofNullable(now.unready().get(network))))
-            .or(() -> Optional.of(DataPlane.UNDER_WAY));
+    return ready.getAsBoolean() ? Optional.empty() : Optional.of(obstacle(network));
   }
 
   /** Blocks until every node with a session routes to this leased address, at most so long. */
@@ -355,6 +353,7 @@ public final class NetworkCoordinator {
     synchronized (this) {
       news = !standing.flatMap(Standing::report).equals(now.report());
       standing = Optional.of(now);
+      now.site().filter(any -> now.fault().or(now::lack).isEmpty()).ifPresent(failed::inEffect);
       notifyAll();
     }
     if (news) {
@@ -374,8 +373,13 @@ public final class NetworkCoordinator {
    */
   synchronized Optional<String> awaitRoom(
       TaskId task, Map<NetworkId, String> networks, Duration most) throws InterruptedException {
-    until(() -> obstacle(task, networks).isEmpty(), most);
-    return obstacle(task, networks);
+    until(() -> missing(task, networks).isEmpty(), most);
+    Optional<NetworkId> missing = missing(task, networks);
+    missing
+        .filter(network -> !obstacle(network).equals(DataPlane.UNDER_WAY))
+        .ifPresent(network -> failed.failed(network, System.nanoTime()));
+    return missing.map(
+        network -> NodeFaults.waitingFor(networks.getOrDefault(network, "")) + obstacle(network));
   }
 
   /**
@@ -402,31 +406,24 @@ public final class NetworkCoordinator {
     return true;
   }
 
-  private Optional<String> obstacle(TaskId task, Map<NetworkId, String> networks) {
+  private Optional<NetworkId> missing(TaskId task, Map<NetworkId, String> networks) {
     Set<NetworkId> there =
         inEffect().stream()
             .flatMap(site -> site.table().networks().stream())
             .map(NetworkRow::id)
             .collect(Collectors.toSet());
     boolean known = duty(inEffect(), task).isPresent();
-    return networks.entrySet().stream()
-        .filter(network -> !known || !there.contains(network.getKey()))
-        .findFirst()
-        .map(
-            network ->
-                "network "
-                    + network.getValue()
-                    + ": "
-                    + standing
-                        .flatMap(
-                            now ->
-                                now.lack()
-                                    .or(now::fault)
-                                    .or(
-                                        () ->
-                                            Optional.ofNullable(
-                                                now.unready().get(network.getKey()))))
-                        .orElse(DataPlane.UNDER_WAY));
+    return networks.keySet().stream()
+        .filter(network -> !known || !there.contains(network))
+        .findFirst();
+  }
+
+  private String obstacle(NetworkId network) {
+    return standing
+        .flatMap(
+            now ->
+                now.lack().or(now::fault).or(() -> Optional.ofNullable(now.unready().get(network))))
+        .orElse(DataPlane.UNDER_WAY);
   }
 
   private static Optional<Duty> duty(Optional<Site> site, TaskId task) {

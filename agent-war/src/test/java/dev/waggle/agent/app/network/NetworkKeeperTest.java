@@ -114,10 +114,12 @@ class NetworkKeeperTest {
             () ->
                 assertThat(coordinator.awaitRoom(WEB, FRONT, Duration.ZERO))
                     .contains("network front: nft: no"));
+    assertThat(coordinator.broken()).containsExactly(Shop.FRONT.id());
     assertThat(coordinator.report().orElseThrow().applied()).isZero();
 
     failing = false;
     assertThat(coordinator.awaitRoom(WEB, FRONT, BUDGET)).isEmpty();
+    assertThat(coordinator.broken()).isEmpty();
     assertThat(coordinator.report().orElseThrow().applied()).isEqualTo(7);
   }
 

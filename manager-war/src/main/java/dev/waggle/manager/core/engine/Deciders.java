@@ -12,6 +12,7 @@ import dev.waggle.manager.core.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedJobOrchestrator;
 import dev.waggle.manager.core.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.orchestrator.StrandedTasks;
 import dev.waggle.manager.core.policy.Autoscaler;
 import dev.waggle.manager.core.policy.CronClock;
 import dev.waggle.manager.core.policy.MoveSupervisor;
@@ -75,6 +76,7 @@ public final class Deciders {
         cron,
         new StartOrder(takesTasks),
         new MoveSupervisor(takesTasks),
+        new StrandedTasks(takesTasks),
         new ReplicatedOrchestrator(),
         new GlobalOrchestrator(),
         new ReplicatedJobOrchestrator(),

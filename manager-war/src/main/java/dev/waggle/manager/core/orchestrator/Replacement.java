@@ -91,6 +91,22 @@ final class Replacement {
     draft.put(condition.applyTo(created.withBookkeeping(handed)));
   }
 
+  /**
+   * Takes back a task that could not start. That is no attempt, so the restart policy has no say.
+   */
+  void withdraw(Draft draft, DecisionContext context, Service service, Task old) {
+    draft.put(Stamps.desired(old, TaskState.REMOVE, context));
+    List<Task> slot = draft.state().tasksIn(service.id(), old.slot());
+    if (!isOvertaken(old, slot)) {
+      Task next = newcomer(draft, context, service, Place.of(service, old), slot);
+      draft.put(
+          next.withBookkeeping(
+              next.bookkeeping()
+                  .withTrial(inherited(old))
+                  .withFailures(old.bookkeeping().failures())));
+    }
+  }
+
   /** Puts a task into a place that has no wanted one. */
   void fill(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {

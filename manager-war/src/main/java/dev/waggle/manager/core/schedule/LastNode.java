@@ -41,7 +41,7 @@ record LastNode(ClusterState state, Task task) {
   }
 
   /** The only replica keeps crashing on its data rather than run on none. */
-  private boolean hasPeers() {
+  boolean hasPeers() {
     return new TaskData(state, task)
         .service()
         .filter(service -> !VolumePins.isSingle(service.spec()))

@@ -266,6 +266,15 @@ final class SchedulingRound {
           task,
           group,
           "waits for the earlier task on " + view.node().displayName() + ", where its data is");
+    } else if (refusal.get() instanceof NetworkFilter && !last.hasPeers()) {
+      group.markTiedToData();
+      refuse(
+          task,
+          group,
+          "waits for "
+              + view.node().displayName()
+              + ", where its data is: "
+              + refusal.get().detail(view, group.demand()));
     } else {
       return false;
     }

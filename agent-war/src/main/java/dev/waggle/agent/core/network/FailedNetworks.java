@@ -1,0 +1,31 @@
+package dev.waggle.agent.core.network;
+
+import dev.waggle.model.id.NetworkId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The networks for which tasks have waited in vain. A network leaves the node's table with its last
+ * task, and is not tried any more. If it were forgotten then, two broken nodes would pass a task
+ * back and forth.
+ */
+public final class FailedNetworks {
+  static final Duration REMEMBERED = Duration.ofMinutes(1);
+
+  private final Map<NetworkId, Long> failedAtNanos = new HashMap<>();
+
+  public void failed(NetworkId network, long nowNanos) {
+    failedAtNanos.put(network, nowNanos);
+  }
+
+  public void inEffect(Site site) {
+    site.busy().forEach(network -> failedAtNanos.remove(network.id()));
+  }
+
+  public List<NetworkId> at(long nowNanos) {
+    failedAtNanos.values().removeIf(nanos -> nowNanos - nanos > REMEMBERED.toNanos());
+    return List.copyOf(failedAtNanos.keySet());
+  }
+}

@@ -1,0 +1,18 @@
+package dev.waggle.agent.core.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.network.NetworkTable;
+import org.junit.jupiter.api.Test;
+
+class FailedNetworksTest {
+  @Test
+  void one_that_has_left_the_table_is_remembered_for_a_while() {
+    FailedNetworks networks = new FailedNetworks();
+    networks.failed(Shop.FRONT.id(), 0);
+    networks.inEffect(Shop.site(1, NetworkTable.EMPTY));
+
+    assertThat(networks.at(FailedNetworks.REMEMBERED.toNanos())).containsExactly(Shop.FRONT.id());
+    assertThat(networks.at(FailedNetworks.REMEMBERED.toNanos() + 1)).isEmpty();
+  }
+}
