@@ -10,6 +10,7 @@ KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 TYPES = {"A": 1, "PTR": 12, "MX": 15, "TXT": 16, "AAAA": 28}
 CODES = {0: "NOERROR", 2: "SERVFAIL", 3: "NXDOMAIN", 5: "REFUSED"}
 FAMILIES = {"A": socket.AF_INET, "AAAA": socket.AF_INET6}
+NO_FRAGMENTS = {socket.AF_INET: (0, 10, 2), socket.AF_INET6: (41, 23, 2)}  # MTU_DISCOVER: PMTUDISC_DO
 PATIENCE = 2.5
 WATCH_PORT = 5300
 kept = {}
@@ -40,8 +41,8 @@ def serve(port, address=""):
 
     def echo():
         while True:
-            line, client = udp.recvfrom(100)
-            udp.sendto(greeting(client, line), client)
+            line, client = udp.recvfrom(2000)
+            udp.sendto(line if len(line) > 100 else greeting(client, line), client)
 
     family = socket.AF_INET6 if ":" in address else socket.AF_INET
     tcp = socket.create_server((address, int(port)), family=family)
@@ -81,6 +82,14 @@ def send(address: str, port: str, data: str, source: str = "") -> str:
     with connect("udp", address, port, source) as connection:
         connection.send(bytes.fromhex(data))
     return "sent"
+
+
+def whole(address: str, port: str, size: str) -> int:
+    """Sends a large datagram that must not be split, as QUIC does. Returns the size of its echo."""
+    with connect("udp", address, port) as connection:
+        connection.setsockopt(*NO_FRAGMENTS[connection.family])
+        connection.send(bytes(int(size)))
+        return len(connection.recv(2000))
 
 
 def again(name, size=0):
@@ -158,7 +167,7 @@ def slow_dns(address: str) -> None:
 
 COMMANDS = {"ask": lambda *where: keep("", "tcp", *where), "open": keep, "again": again, "dig": dig, "serve": serve,
             "bound": bound, "send": send, "watch": watch, "watch_anew": watch_anew, "watched": watched,
-            "slowdns": slow_dns}
+            "whole": whole, "slowdns": slow_dns}
 serve(80)
 for order in sys.stdin:
     command, *words = order.split()

@@ -94,7 +94,8 @@ class OverlayUpkeepIT {
     swarm.docker(
         "network create -d overlay --ingress --subnet 10.98.0.0/24 --gateway 10.98.0.9 -o com.docker.network.driver.mtu=1200 entry");
     publish("");
-    assertThat(swarm.in(2, "web", "ip address")).contains("inet 10.98.0.", "mtu 1150");
+    assertThat(swarm.in(2, "web", "ip address")).contains("inet 10.98.0.");
+    assertThat(swarm.on(2, "ip link show type vxlan")).contains("mtu 1150");
     assertThat(swarm.ask(8080, ALL)).map(Reply::client).containsOnly(hosts.address(OUTSIDE));
     for (int host : ALL) {
       swarm.on(OUTSIDE, hosts.traffic() + " bulk 0.1 " + hosts.address(host) + ":8080");

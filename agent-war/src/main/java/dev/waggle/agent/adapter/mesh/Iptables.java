@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.FirewallLines;
+import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +24,13 @@ final class Iptables {
   }
 
   /**
-   * @param withoutEngine whether no engine lets the tasks' own packets pass
+   * @param withoutEngine whether the node needs no engine
+   * @param projects the bridges of the engine's own networks
    * @return what the operator has to do
    */
-  Optional<String> keep(boolean withoutEngine) {
+  Optional<String> keep(boolean withoutEngine, List<String> projects) {
     boolean engineHasRules =
-        change(lines -> lines.keep(withoutEngine)).filter(FirewallLines::hasEngine).isPresent();
+        change(lines -> lines.keep(projects)).filter(FirewallLines::hasEngine).isPresent();
     engineHadRules |= engineHasRules;
     // An engine that creates a network takes its jump out for a moment.
     misses = engineHasRules ? 0 : Math.min(misses + 1, 2);
@@ -49,9 +51,14 @@ final class Iptables {
     }
     FirewallLines found = list();
     List<String> first = commands.apply(found);
-    if (!first.isEmpty() && !commit(first).isWell()) {
-      found = list(); // the engine or the operator has changed a chain meanwhile
-      commit(commands.apply(found)).orThrow();
+    if (!first.isEmpty()) {
+      commit(first);
+      // If a chain was changed meanwhile, that has failed, or has put a rule at the wrong number.
+      found = list();
+      List<String> second = commands.apply(found);
+      if (!second.isEmpty()) {
+        commit(second).orThrow();
+      }
     }
     return Optional.of(found);
   }
@@ -64,6 +71,14 @@ final class Iptables {
   }
 
   private FirewallLines list() {
-    return new FirewallLines(Programs.run(program + " -w 5 -S").orThrow().lines().toList());
+    Programs.Ended listed = Programs.run(program + " -w 5 -S");
+    if (listed.err().contains("incompatible")) {
+      throw new NetworkFailure(
+          ("%1$s cannot read the rules that nft has loaded into its tables, nor can an engine: move your own"
+                  + " rules to a table of another name, run \"nft delete table %2$s filter\" and the same for nat,"
+                  + " and restart the engine")
+              .formatted(program, program.replace("tables", "")));
+    }
+    return new FirewallLines(listed.orThrow().lines().toList());
   }
 }

@@ -31,7 +31,6 @@ final class KernelIpv6 {
   private static final Path SETTINGS = Path.of("/proc/sys/net/ipv6/conf");
 
   private final Iptables firewall = new Iptables("ip6tables");
-  private final boolean withoutEngine;
 
   /** It exists while there is something to remove, also for the next JVM. */
   private final Path inUse;
@@ -42,9 +41,8 @@ final class KernelIpv6 {
   private boolean routesForAll;
   private boolean hasPortModules;
 
-  KernelIpv6(Path directory, boolean withoutEngine) {
+  KernelIpv6(Path directory) {
     this.inUse = directory.resolve("ipv6-networks");
-    this.withoutEngine = withoutEngine;
   }
 
   /**
@@ -71,10 +69,11 @@ final class KernelIpv6 {
   /**
    * Call it when the rules of nftables are in effect.
    *
+   * @param projects the bridges of the engine's own networks
    * @param repair whether to check that all is still there
    * @return why not all of it is
    */
-  Optional<String> keep(MeshPlan plan, boolean repair, IpListings ip) {
+  Optional<String> keep(MeshPlan plan, List<String> projects, boolean repair, IpListings ip) {
     if (plan.dualStacks().isEmpty()) {
       if (repair) {
         remove();
@@ -84,7 +83,7 @@ final class KernelIpv6 {
     Optional<Ipv6Routes> known = held.filter(any -> !repair);
     held = Optional.empty();
     Ipv6Routes wanted = Ipv6Routes.of(plan);
-    List<String> steps = new ArrayList<>(known.isEmpty() ? prepare(plan, ip) : List.of());
+    List<String> steps = new ArrayList<>(known.isEmpty() ? prepare(plan, projects, ip) : List.of());
     steps.addAll(wanted.stepsFrom(known.orElseGet(KernelIpv6::find)));
     Optional<String> fault = ip.change("ip -6", steps);
     held = Optional.of(wanted).filter(all -> fault.isEmpty());
@@ -132,7 +131,7 @@ final class KernelIpv6 {
   }
 
   /** Returns the steps that are left to {@code ip}. */
-  private List<String> prepare(MeshPlan plan, IpListings ip) {
+  private List<String> prepare(MeshPlan plan, List<String> projects, IpListings ip) {
     if (!Files.exists(SETTINGS)) {
       throw new NetworkFailure("this kernel has no IPv6: boot it without ipv6.disable=1");
     }
@@ -143,7 +142,7 @@ final class KernelIpv6 {
             lines -> {
               // Not before ip6tables is seen to work: a removal would fail on it for ever.
               HostFiles.replace(inUse, "");
-              List<String> commands = new ArrayList<>(lines.keepIpv6(withoutEngine));
+              List<String> commands = new ArrayList<>(lines.keepIpv6(projects));
               if (!forwards && lines.hasEngine()) {
                 commands.add("-P FORWARD DROP"); // as the engine does if it is the first to forward
               }

@@ -33,6 +33,7 @@ final class MeshKernel {
   private final Nftables rules;
   private final NameService names;
   private final Links links = new Links();
+  private final PublicPaths publicPaths = new PublicPaths();
   private final KernelRoutes routes = new KernelRoutes();
   private final HeldPorts ports;
   private final Ipv6Proxies proxies;
@@ -53,7 +54,7 @@ final class MeshKernel {
     this.tunnel = tunnel;
     this.rules = new Nftables(directory, intake);
     this.names = names;
-    this.ipv6 = new KernelIpv6(directory, withoutEngine);
+    this.ipv6 = new KernelIpv6(directory);
     this.ports = new HeldPorts(directory);
     this.proxies = new Ipv6Proxies(directory);
   }
@@ -119,9 +120,10 @@ final class MeshKernel {
                     .map(any -> rules.last())
                     .orElse(List.of())),
             inspects);
+    List<String> projects = MeshRules.engineBridges(plan, audit, host);
     // A new task may be the first after a restart of the engine, which empties its chains.
     if (inspects || newTask || rewritten || engineRestarts) {
-      firewallTroubles = keepFirewall(engineRestarts);
+      firewallTroubles = keepFirewall(projects, engineRestarts);
     }
     troubles.addAll(firewallTroubles);
     intake.trouble(plan).ifPresent(troubles::add);
@@ -129,13 +131,14 @@ final class MeshKernel {
     Stream.of(
             links.keep(new PlannedWiring(plan, ownsAddress, tunnel.device()), rewires, ip),
             routes.complete(plan, ip),
-            keepIpv6(plan, rewires || rewritten || engineRestarts, ip))
+            keepIpv6(plan, projects, rewires || rewritten || engineRestarts, ip))
         .flatMap(Optional::stream)
         .findFirst()
         .filter(why -> hasBridges(plan.networks(), HostSurvey.devices(Devices.BRIDGES)))
         .ifPresent(why -> troubles.add("a network is only partly set up: " + why));
     troubles.addAll(ipv6.troubles(plan));
     troubles.addAll(names.publish(inspects));
+    despite(troubles, () -> publicPaths.keep(plan, host.uplinkMtu(), inspects, ip));
     despite(troubles, () -> flows.keep(new UdpFlows(plan), rewritten, host));
     before.ifPresent(old -> despite(troubles, () -> flows.forget(new TcpFlows(old, plan), host)));
     inEffect = Optional.of(plan);
@@ -197,22 +200,23 @@ final class MeshKernel {
   }
 
   /** IPv4 works whatever becomes of it. */
-  private Optional<String> keepIpv6(MeshPlan plan, boolean repair, IpListings ip) {
+  private Optional<String> keepIpv6(
+      MeshPlan plan, List<String> projects, boolean repair, IpListings ip) {
     try {
-      return ipv6.keep(plan, repair, ip);
+      return ipv6.keep(plan, projects, repair, ip);
     } catch (NetworkFailure e) {
       return Optional.of(e.text());
     }
   }
 
-  private List<String> keepFirewall(boolean engineRestarts) {
+  private List<String> keepFirewall(List<String> projects, boolean engineRestarts) {
     List<String> troubles = new ArrayList<>();
     // An engine that restarts is without its rules for a moment: that needs no advice.
     despite(
         troubles,
         () ->
             firewall
-                .keep(withoutEngine)
+                .keep(withoutEngine, projects)
                 .filter(advice -> !engineRestarts)
                 .ifPresent(troubles::add));
     return troubles;

@@ -127,4 +127,22 @@ final class HostRules {
     ip6.rules("nobody", ("%1$s " + ANY_BRIDGE + others + " drop").formatted("iifname"));
     ip6.rules("leave", ("%1$s " + ANY_BRIDGE + others + " drop").formatted("oifname"));
   }
+
+  /**
+   * Under Docker the operator's NAT rules apply to what leaves an overlay, and never see what stays
+   * inside. The first translation counts, also one that changes nothing. Call it after all others.
+   */
+  void besideOtherNat() {
+    // Only an IPv4 subnet may hold an address of the host, and some kernels have no fib for IPv6.
+    String notHost = ip.isIpv6() ? "" : " fib daddr type != local";
+    ip.rules(
+        "pre",
+        "iifname @bridges %1$s daddr @nets%2$s dnat to %1$s daddr".formatted(ip.family(), notHost));
+    ip.rules(
+        "post",
+        "oifname @bridges " + Marks.has(Marks.OVERLAY) + " snat to " + ip.family() + " saddr");
+    // Behind iptables (100) and firewalld (110).
+    ip.hook("outward", "type nat hook postrouting priority 190");
+    ip.rules("outward", "iifname " + ANY_BRIDGE + " oifname != " + ANY_BRIDGE + " masquerade");
+  }
 }

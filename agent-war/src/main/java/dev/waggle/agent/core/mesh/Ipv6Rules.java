@@ -157,6 +157,8 @@ final class Ipv6Rules {
         "iifname @internal ct state new drop",
         "oifname @bridges ct status dnat accept",
         "oifname " + ANY_BRIDGE + " " + UNASKED + "drop");
-    ip6.rules("post", "iifname @bridges oifname != " + ANY_BRIDGE + " masquerade");
+    Consumer<String> nets = ip6.set("nets", "type ipv6_addr; flags interval");
+    networks.forEach(network -> nets.accept(network.pool().subnet()));
+    new HostRules(plan, ip6).besideOtherNat();
   }
 }

@@ -9,12 +9,9 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -36,9 +33,6 @@ public final class MeshRules {
 
   static final String ANY_BRIDGE = quoted(Devices.BRIDGES + "*");
   static final String ANY_VXLAN = quoted(Devices.VXLANS + "*");
-
-  /** Of IP and TCP together, in bytes. */
-  private static final int TCP_HEADERS = 40;
 
   private final MeshPlan plan;
 
@@ -133,11 +127,11 @@ public final class MeshRules {
     rules.ownMembers(host.audit());
     ofHost.ownConnections(host.audit().proxied());
     new PortRules(plan, rules.ip, rules.ip6, rules.bridge, rules.longLived).write(host);
-    rules.segments(rules.ip, plan.networks());
+    MtuRules.write(rules.ip, plan.networks());
     rules.borders();
     if (!dual.isEmpty()) {
       rules.translationHooks(rules.ip6);
-      rules.segments(rules.ip6, dual.stream().map(MeshPlan.DualStack::row).toList());
+      MtuRules.write(rules.ip6, dual.stream().map(MeshPlan.DualStack::row).toList());
       new Ipv6Rules(plan, rules.ip6, rules.longLived).write(rules.bridge, host);
     }
     return List.of(rules.ip, rules.ip6, rules.bridge, rules.arp);
@@ -197,15 +191,21 @@ public final class MeshRules {
   }
 
   /** Where the engine's other containers are. An engine may be given the host's uplink, too. */
-  private void engineBridges(RuleTable table, Host host) {
+  public static List<String> engineBridges(MeshPlan plan, Audit audit, HostAddresses host) {
     Set<String> uplinks =
-        host.addresses()
-            .devicesTowards(
-                Stream.concat(Stream.of(plan.machines().here()), plan.machines().others().stream())
-                    .map(NodeRow::address)
-                    .toList());
-    Stream.concat(Stream.of("docker0"), host.audit().bridges().stream())
+        host.devicesTowards(
+            Stream.concat(Stream.of(plan.machines().here()), plan.machines().others().stream())
+                .map(NodeRow::address)
+                .toList());
+    return Stream.concat(Stream.of("docker0"), audit.bridges().stream())
         .filter(device -> !uplinks.contains(device))
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private void engineBridges(RuleTable table, Host host) {
+    engineBridges(plan, host.audit(), host.addresses()).stream()
         .map(MeshRules::quoted)
         .forEach(table.set("engine", "type ifname"));
   }
@@ -268,26 +268,6 @@ public final class MeshRules {
             .formatted(ANY_VXLAN, machine, Marks.OVERLAY));
   }
 
-  /**
-   * Clients outside, and containers from before a node with a smaller MTU joined, would send too
-   * much at once.
-   */
-  private void segments(RuleTable table, List<NetworkRow> networks) {
-    int headers = table.isIpv6() ? TCP_HEADERS + 20 : TCP_HEADERS;
-    Map<Integer, List<String>> bySize = new TreeMap<>();
-    networks.forEach(
-        network ->
-            bySize
-                .computeIfAbsent(network.mtu() - headers, none -> new ArrayList<>())
-                .add(device(network.id())));
-    bySize.forEach(
-        (size, devices) ->
-            table.rules(
-                "guard",
-                "tcp flags syn oifname { %1$s } tcp option maxseg size > %2$s tcp option maxseg size set %2$s"
-                    .formatted(String.join(", ", devices), size)));
-  }
-
   private void borders() {
     Consumer<String> same = ip.set("same", "type ifname . ifname");
     Consumer<String> internal = ip.set("internal", "type ifname");
@@ -315,8 +295,7 @@ public final class MeshRules {
         "iifname @internal ct state new drop",
         "iifname @bridges ct state new jump stray",
         "oifname " + ANY_BRIDGE + " ct state new ct status & dnat == 0 drop");
-    // An engine has such a rule, too, but does not bring it back after a firewall's reload.
-    ip.rules("post", "iifname " + ANY_BRIDGE + " oifname != " + ANY_BRIDGE + " masquerade");
+    new HostRules(plan, ip).besideOtherNat();
   }
 
   static String device(NetworkId network) {

@@ -38,7 +38,8 @@ public final class PeerChecks {
   private static final String ANY_PORT = ":9";
 
   /** VXLAN bypasses connection tracking, so a rule for the state NEW never matches it. */
-  private static final String UNTRACKED = " (whatever its conntrack state)";
+  private static final String UNTRACKED =
+      " (whatever its conntrack state). If it is, run \"waggle doctor\" on both";
 
   private final Map<Check, Integer> misses = new LinkedHashMap<>();
   private Set<String> reachable = Set.of();

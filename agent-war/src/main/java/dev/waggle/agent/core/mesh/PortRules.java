@@ -28,6 +28,12 @@ import java.util.stream.Stream;
  * there: only that one can translate them.
  */
 final class PortRules {
+  /**
+   * What tasks see of proxied IPv6 clients. It was for 6to4 relays (RFC 7526): no list of private
+   * networks has it, and no client.
+   */
+  private static final String IPV6_CLIENTS = "192.88.99.6";
+
   private final MeshPlan plan;
   private final RuleTable ip;
   private final RuleTable ip6;
@@ -213,6 +219,8 @@ final class PortRules {
     String to = "oifname " + ingressBridges() + " ";
     String translated = "ct status dnat " + to;
     ip.rules("post", translated + Marks.has(Marks.HIDDEN) + " snat to " + onIngress);
+    ip.rules(
+        "post", translated + "ct original ip daddr " + Wiring.HOST + " snat to " + IPV6_CLIENTS);
     for (String inside :
         List.of(
             "fib saddr type local",

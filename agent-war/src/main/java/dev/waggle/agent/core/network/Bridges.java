@@ -66,7 +66,7 @@ public interface Bridges {
     return Optional.empty();
   }
 
-  /** Whether the mesh must let tasks' packets through the host's firewall: an engine does that. */
+  /** Whether the runtime has no firewall rules of its own, as an engine has. */
   boolean needsFirewallRules();
 
   /**

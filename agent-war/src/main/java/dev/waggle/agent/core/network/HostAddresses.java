@@ -89,6 +89,11 @@ public record HostAddresses(
             .orElse(ETHERNET));
   }
 
+  /** Of the device of the default route. */
+  public int uplinkMtu() {
+    return mtu("0.0.0.0");
+  }
+
   /** The devices by which it reaches these addresses. */
   public Set<String> devicesTowards(List<String> ips) {
     return ips.stream()

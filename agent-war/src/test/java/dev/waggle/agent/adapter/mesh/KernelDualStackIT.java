@@ -76,6 +76,11 @@ class KernelDualStackIT extends MeshContract {
     Optional.ofNullable(machines).ifPresent(ShopMachines::close);
   }
 
+  @Override
+  protected String localClient() {
+    return "192.88.99.6";
+  }
+
   private static void giveIpv6(MemberRow member) {
     String task = member.names().get(0);
     for (MemberRow.Address at : member.addresses()) {
@@ -291,6 +296,21 @@ class KernelDualStackIT extends MeshContract {
   }
 
   @Test
+  void a_small_overlay_does_not_shrink_the_public_path() {
+    assertThat(world.peer("shopdb", "whole fd71::9 80 1452")).isEqualTo("1452");
+    assertThat(world.sh("shopdb", "ip -6 route show metric 255")).contains("mtu lock 1390");
+  }
+
+  @Test
+  void the_listing_of_its_rules_loads_again() {
+    world.sh("host1", "nft list ruleset | unshare --net nft -f -");
+    assertThat(
+            world.sh(
+                "host1", "ip6tables-save | unshare --net sh -ec 'ip6tables-restore; ip6tables -S'"))
+        .isEqualTo(world.sh("host1", "ip6tables -S"));
+  }
+
+  @Test
   void the_mtu_of_a_router_advertisement_counts() {
     world.sh("host3", "sysctl -qw net.ipv6.conf.eth0.mtu=1480");
     String found = machines.host(3).ipv6Mtus(Shop.site(3, Shop.TABLE));
@@ -330,7 +350,7 @@ class KernelDualStackIT extends MeshContract {
     try {
       assertThat(machines.apply(3, dual(Shop.TABLE), true)).contains("nft_dup_ipv6");
       assertThat(world.peer("host9", "ask 10.71.0.3 8080")).endsWith("sees 10.71.0.9");
-      assertThat(world.peer("host9", "ask fd71::3 8080")).endsWith("sees 10.71.0.3");
+      assertThat(world.peer("host9", "ask fd71::3 8080")).endsWith("sees 192.88.99.6");
     } finally {
       machines.host(3).removeStandIn("nft");
       machines.host(3).close();

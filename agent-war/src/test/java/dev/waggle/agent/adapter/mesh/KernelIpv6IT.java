@@ -54,10 +54,10 @@ class KernelIpv6IT {
     for (String way : List.of("tcp fd71::1", "udp fd71::1", "tcp fd71::3", "udp fd71::3")) {
       assertThat(Stream.generate(() -> client("open one " + way + " 8080")).limit(4))
           .as(way)
-          .map(answer -> answer.split(" ")[0])
-          .containsOnly("web1", "web2");
+          .containsOnly("web1 sees 192.88.99.6", "web2 sees 192.88.99.6");
     }
     assertThat(client("ask 10.71.0.1 8080")).endsWith("sees 10.71.0.9");
+    assertThat(world.peer("host1", "ask 127.0.0.1 8080")).endsWith("sees 10.71.0.1");
     assertThat(client("ask fd71::1 8082")).as("no task").isEqualTo("refused");
   }
 

@@ -83,8 +83,7 @@ class KernelIpv6OnlyIT {
                 () -> {
                   assertThat(machines.apply(machine, TABLE, true)).isEmpty();
                   assertThat(Stream.generate(() -> world.peer("host9", command)).limit(2))
-                      .containsOnly(
-                          "web1 sees 10.200.0.25" + machine, "web2 sees 10.200.0.25" + machine);
+                      .containsOnly("web1 sees 192.88.99.6", "web2 sees 192.88.99.6");
                 });
       }
       assertThat(world.peer("host" + machine, "ask 127.0.0.1 8080")).startsWith("web");

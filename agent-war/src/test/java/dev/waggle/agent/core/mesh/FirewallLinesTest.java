@@ -3,19 +3,21 @@ package dev.waggle.agent.core.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class FirewallLinesTest {
   private static final String OURS = " -m comment --comment waggle -j ACCEPT";
-  private static final String INTO =
-      " -o wb-+ -m conntrack --ctstate RELATED,ESTABLISHED,DNAT" + OURS;
-  private static final String OUT_OF =
-      " -i wb-+ -m conntrack --ctstate RELATED,ESTABLISHED,DNAT" + OURS;
+  private static final String REPLIES = " -o wb-+ -m conntrack --ctstate RELATED,ESTABLISHED";
+  private static final String INTO = REPLIES + OURS;
+  private static final String PASSES = REPLIES + " -m comment --comment waggle -j RETURN";
+  private static final List<String> INPUT =
+      keep().stream().filter(line -> line.startsWith("-A INPUT")).toList();
 
   private static List<String> keep(String... found) {
-    return new FirewallLines(List.of(found)).keep(false);
+    return new FirewallLines(List.of(found)).keep(List.of("docker0"));
   }
 
   @Test
@@ -29,24 +31,15 @@ class FirewallLinesTest {
   void they_return_to_the_head_of_the_engines_chain_after_a_new_network() {
     String chain = "DOCKER-ISOLATION-STAGE-2";
 
-    assertThat(
-            keep(
-                "-N " + chain,
-                "-A " + chain + " -o br-new -j DROP",
-                "-A " + chain + INTO,
-                "-A " + chain + OUT_OF))
-        .containsSequence(
-            "-D " + chain + INTO,
-            "-D " + chain + OUT_OF,
-            "-I " + chain + " 1" + INTO,
-            "-I " + chain + " 2" + OUT_OF);
+    assertThat(keep("-N " + chain, "-A " + chain + " -o br-new -j DROP", "-A " + chain + PASSES))
+        .containsSequence("-D " + chain + PASSES, "-I " + chain + " 1" + PASSES);
   }
 
   @Test
   void an_engine_without_chains_of_isolation_gets_them_in_docker_forward() {
     assertThat(
             keep("-N DOCKER-FORWARD", "-A FORWARD -j DOCKER-USER", "-A FORWARD -j DOCKER-FORWARD"))
-        .contains("-A DOCKER-FORWARD" + INTO, "-A FORWARD" + INTO, "-A FORWARD" + OUT_OF);
+        .contains("-A DOCKER-FORWARD" + PASSES, "-A FORWARD" + INTO);
   }
 
   @Test
@@ -57,14 +50,35 @@ class FirewallLinesTest {
   @ParameterizedTest
   @ValueSource(strings = {"-A FORWARD -j DROP", "-A DOCKER-USER -j DROP"})
   void nothing_moves_them_ahead_of_the_jump_to_docker_user(String operators) {
+    assertThat(keep(operators, "-A FORWARD -j DOCKER-USER", "-A FORWARD -j DOCKER-FORWARD"))
+        .contains("-A FORWARD" + INTO)
+        .noneMatch(command -> command.startsWith("-I FORWARD"));
+  }
+
+  @Test
+  void published_ports_pass_right_behind_the_engines_jumps_and_tasks_only_last() {
     assertThat(
             keep(
-                operators,
+                "-N DOCKER-FORWARD",
                 "-A FORWARD -j DOCKER-USER",
                 "-A FORWARD -j DOCKER-FORWARD",
-                "-A FORWARD" + INTO,
-                "-A FORWARD" + OUT_OF))
-        .noneMatch(command -> command.contains("FORWARD"));
+                "-A FORWARD -i eth0 -j DROP",
+                "-A FORWARD -j DOCKER-USER"))
+        .containsSubsequence(
+            "-I FORWARD 3" + INTO,
+            "-A FORWARD -i wb-+ -o docker0 -m comment --comment waggle -j DROP",
+            "-A FORWARD -i wb-+" + OURS);
+  }
+
+  @Test
+  void their_own_jump_to_docker_user_lasts_only_while_the_engines_is_missing() {
+    String jump = " FORWARD -o wb-+ -m comment --comment waggle -j DOCKER-USER";
+    String closing = "-A DOCKER-USER -i eth0 -j DROP";
+
+    assertThat(keep(closing)).containsSubsequence("-A" + jump, "-A FORWARD" + INTO);
+    assertThat(keep(closing, "-A FORWARD -j DOCKER-USER", "-A" + jump))
+        .contains("-D" + jump)
+        .doesNotContain("-A" + jump);
   }
 
   @ParameterizedTest
@@ -117,9 +131,8 @@ class FirewallLinesTest {
                 "-A INPUT -i wb-+ -m conntrack --ctstate DNAT" + OURS,
                 "-A INPUT -j DROP"))
         .containsSequence(
-            "-I INPUT 2 -d 169.254.187.2/32 -m conntrack --ctstate DNAT --ctorigdstport 53" + OURS,
-            "-I INPUT 3 -i wb-+ -m conntrack --ctstate DNAT --ctreplsrcport 0" + OURS,
-            "-I INPUT 4 -i wt-+ -m conntrack --ctstate UNTRACKED" + OURS);
+            INPUT.get(0).replace("-A INPUT", "-I INPUT 2"),
+            INPUT.get(1).replace("-A INPUT", "-I INPUT 3"));
   }
 
   @Test
@@ -131,11 +144,8 @@ class FirewallLinesTest {
   void a_rule_that_the_operator_has_inserted_into_input_stays_ahead() {
     assertThat(
             keep(
-                "-A INPUT -s 10.200.1.11/32 -j DROP",
-                "-A INPUT -d 169.254.187.2/32 -m conntrack --ctstate DNAT --ctorigdstport 53"
-                    + OURS,
-                "-A INPUT -i wb-+ -m conntrack --ctstate DNAT --ctreplsrcport 0" + OURS,
-                "-A INPUT -i wt-+ -m conntrack --ctstate UNTRACKED" + OURS))
+                Stream.concat(Stream.of("-A INPUT -s 10.200.1.11/32 -j DROP"), INPUT.stream())
+                    .toArray(String[]::new)))
         .noneMatch(command -> command.contains("INPUT"));
   }
 }

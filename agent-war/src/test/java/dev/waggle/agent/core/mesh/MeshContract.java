@@ -103,10 +103,9 @@ public abstract class MeshContract {
 
   @Test
   protected void machines_and_tasks_reach_a_published_port_on_every_machine() {
-    assertThat(ask("host1", "127.0.0.1", 8080))
-        .containsOnly("web1 sees 10.71.0.1", "web2 sees 10.71.0.1");
-    assertThat(ask("project", "10.71.0.1", 8080))
-        .containsOnly("web1 sees 10.71.0.1", "web2 sees 10.71.0.1");
+    String[] answers = {"web1 sees " + localClient(), "web2 sees " + localClient()};
+    assertThat(ask("host1", "127.0.0.1", 8080)).containsOnly(answers);
+    assertThat(ask("project", "10.71.0.1", 8080)).containsOnly(answers);
     for (String from : List.of("host1", "host2", "host3", "web1", "vpn1", "blogdb", "desk")) {
       for (int asked = 1; asked <= 3; asked++) {
         assertThat(ask(from, "10.71.0." + asked, 8080))
@@ -177,5 +176,10 @@ public abstract class MeshContract {
     tell(Shop.with("shopdb", Duty.COMING));
 
     assertThat(resolve("web2", "tasks.db")).isEmpty();
+  }
+
+  /** What a task sees of a client on the first machine. */
+  protected String localClient() {
+    return "10.71.0.1";
   }
 }

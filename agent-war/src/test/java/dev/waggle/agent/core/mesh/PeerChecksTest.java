@@ -45,7 +45,7 @@ class PeerChecksTest {
     rounds(3, Shop.TABLE, true, "10.200.0.252");
     assertThat(checks.troubles())
         .containsOnly(
-            "cannot reach host2 over the overlay: is 4789/udp open? (whatever its conntrack state)");
+            "cannot reach host2 over the overlay: is 4789/udp open? (whatever its conntrack state). If it is, run \"waggle doctor\" on both");
 
     rounds(3, Shop.TABLE, true, "198.19.0.3");
     assertThat(checks.troubles())

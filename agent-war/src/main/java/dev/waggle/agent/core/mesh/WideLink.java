@@ -1,0 +1,64 @@
+package dev.waggle.agent.core.mesh;
+
+import dev.waggle.agent.core.network.Devices;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.spec.network.PortProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A container's link to a small overlay, which is also its way to the outside. Docker gives it a
+ * second link for that. Here the link gets the uplink's MTU, and the route to the overlay keeps the
+ * small one.
+ *
+ * @param device its name in the container
+ * @param mtu that of the machine's uplink
+ */
+public record WideLink(NetworkRow network, String device, String ip, int mtu) {
+
+  /** Selects the host's routes to such links. */
+  public static final String ROUTES = "table " + HostRoutes.OVERLAYS + " proto 189";
+
+  /** Of an overlay on Ethernet. Protocols that cannot fragment are made to fit it. */
+  private static final int USUAL_MTU = 1_450;
+
+  public static boolean isNeededOn(NetworkRow network) {
+    return network.mtu() < USUAL_MTU && !network.internal();
+  }
+
+  /** Replies to datagrams at an ingress port take the default route, but then cross the overlay. */
+  public boolean isAllowedIn(MeshPlan plan) {
+    return plan.own().stream()
+        .filter(member -> member.addressOn(network.id()).filter(ip::equals).isPresent())
+        .flatMap(member -> member.ports().stream())
+        .allMatch(port -> port.protocol() == PortProtocol.TCP);
+  }
+
+  /** Lines for {@code ip -batch} in the container. They may be repeated. */
+  public List<String> steps() {
+    List<String> steps = new ArrayList<>();
+    steps.add(
+        "route change %s dev %s proto kernel scope link src %s mtu %s"
+            .formatted(network.subnet(), device, ip, network.mtu()));
+    // Ahead of the kernel's own route. Without the lock it would follow the link.
+    network
+        .ipv6()
+        .ifPresent(
+            pool ->
+                steps.add(
+                    "route replace %s dev %s metric 255 mtu lock %s"
+                        .formatted(pool.subnet(), device, network.mtu())));
+    steps.add("link set dev " + device + " mtu " + mtu);
+    return steps;
+  }
+
+  /** The host's routes to it. The bridge stays small, for the containers of other machines. */
+  public Stream<String> routes() {
+    return Stream.concat(Stream.of(ip), network.ipv6().stream().map(pool -> pool.address(ip)))
+        .map(
+            to ->
+                "%s dev %s %s mtu lock %s"
+                    .formatted(to, Devices.bridge(network.id()), ROUTES, mtu));
+  }
+}
