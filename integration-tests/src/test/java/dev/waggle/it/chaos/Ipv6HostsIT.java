@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.it.compat.Command;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
-import dev.waggle.it.compat.WaggleBuild;
 import dev.waggle.it.compat.WaggleSwarm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,7 +64,7 @@ class Ipv6HostsIT {
         .engine(3)
         .docker("service create -d --no-resolve-image --name old --replicas 0 traffic")
         .required();
-    waggle(3, "import --save docker.json --from unix://" + hosts.engineSocket(3));
+    swarm.waggle(3, "import --save docker.json --from unix://" + hosts.engineSocket(3));
     swarm.engine(3).docker("swarm leave --force").required();
   }
 
@@ -73,19 +72,6 @@ class Ipv6HostsIT {
     return swarm
         .client(host)
         .docker("swarm join --token " + swarm.docker("swarm join-token -q " + role) + " " + words);
-  }
-
-  private static String waggle(int host, String words) {
-    WaggleBuild build = Swarms.present();
-    return swarm.on(
-        host,
-        "cd %s && echo a-long-passphrase | WAGGLE_HOME=%s WAGGLE_DATA_DIR=w WAGGLE_ENGINE=unix://%s %s %s"
-            .formatted(
-                hosts.directory(host),
-                build.node(),
-                hosts.engineSocket(host),
-                build.script(),
-                words));
   }
 
   @Test
@@ -146,7 +132,7 @@ class Ipv6HostsIT {
     }
     assertThat(swarm.docker("network inspect -f '{{json .Peers}}' ingress"))
         .contains("\"IP\":\"fd00:51::3\"");
-    assertThat(waggle(2, "doctor || true"))
+    assertThat(swarm.waggle(2, "doctor || true"))
         .contains(
             "[fd00:51::1]:2378/tcp (Raft) is open",
             "[fd00:51::3]:4789/udp (overlay networks) carries traffic",
@@ -170,8 +156,8 @@ class Ipv6HostsIT {
   @Test
   @Order(4)
   void operators_reach_the_swarm() {
-    assertThat(waggle(2, "console")).contains("https://[fd00:51::2]:8443/ui/#");
-    waggle(2, "client add laptop");
+    assertThat(swarm.waggle(2, "console")).contains("https://[fd00:51::2]:8443/ui/#");
+    swarm.waggle(2, "client add laptop");
     Path client = hosts.directory(2).resolve("laptop");
     String curl = "curl -gsSf --noproxy '*' --cacert " + client + "/ca.pem ";
 
@@ -194,7 +180,7 @@ class Ipv6HostsIT {
   @Test
   @Order(4)
   void a_docker_swarm_of_these_machines_is_imported() {
-    waggle(3, "import --from docker.json --apply");
+    swarm.waggle(3, "import --from docker.json --apply");
 
     assertThat(swarm.docker("node inspect -f '{{.Spec.Labels.disk}}' six3")).isEqualTo("ssd");
     assertThat(swarm.docker("service ls -q -f name=old")).isNotEmpty();
@@ -223,11 +209,11 @@ class Ipv6HostsIT {
         () ->
             assertThat(swarm.client(3).docker("node ls").errors()).contains("not a swarm manager"));
     List<String> tasks = swarm.awaitTasks("talker", 1);
-    waggle(1, "backup saved --passphrase-file -");
+    swarm.waggle(1, "backup saved --passphrase-file -");
     nodes.end(2, "KILL");
     swarm.docker("swarm leave --force");
 
-    waggle(1, "restore saved --force --passphrase-file -");
+    swarm.waggle(1, "restore saved --force --passphrase-file -");
     swarm.docker("node rm --force six2");
 
     soon(() -> assertThat(swarm.faults().stateOf(3, 1)).isEqualTo("ready"));

@@ -287,6 +287,13 @@ class OverlayStackIT {
   }
 
   @Nested
+  class Firewalls extends FirewallScenes {
+    Firewalls() {
+      super(swarm);
+    }
+  }
+
+  @Nested
   class Projects extends ProjectScenes {
     Projects() {
       super(swarm);

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.waggle.it.compat.Client;
 import dev.waggle.it.compat.Command;
 import dev.waggle.it.compat.Hosts;
+import dev.waggle.it.compat.Swarms;
+import dev.waggle.it.compat.WaggleBuild;
 import dev.waggle.model.net.IpVersion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -226,6 +228,19 @@ final class OverlaySwarm implements AutoCloseable {
     Background wire = new Background(hosts, host, hosts.traffic() + " sniff eth0 " + word);
     wire.awaitSaid("listening");
     return wire;
+  }
+
+  String waggle(int host, String words) {
+    WaggleBuild build = Swarms.present();
+    return on(
+        host,
+        "cd %s && echo a-long-passphrase | WAGGLE_HOME=%s WAGGLE_DATA_DIR=w WAGGLE_ENGINE=unix://%s %s %s"
+            .formatted(
+                hosts.directory(host),
+                build.node(),
+                hosts.engineSocket(host),
+                build.script(),
+                words));
   }
 
   String status(int host) {

@@ -50,6 +50,7 @@ public final class Doctor {
     if (options.usesMesh()) {
       findings.addAll(new MeshNeeds(machine).check());
       UserChain.check(machine).ifPresent(findings::add);
+      findings.addAll(new TaskPaths(machine, swarm).check());
     }
     findings.addAll(new OwnPorts(machine, options, swarm).check(node.runs()));
     findings.add(Disk.check(data));
@@ -71,6 +72,7 @@ public final class Doctor {
     List<Supplier<Finding>> remote = new ArrayList<>();
     others.managers().forEach(manager -> remote.add(() -> Clocks.against(manager)));
     remote.addAll(others.checks());
+
     findings.addAll(SilentMachines.merged(together(remote), swarm));
     return new Report(findings);
   }

@@ -56,8 +56,12 @@ final class Probes {
   }
 
   static Echo udp(Endpoint to) {
+    return udp(new InetSocketAddress(0), to);
+  }
+
+  static Echo udp(InetSocketAddress from, Endpoint to) {
     Echo echo = Echo.SILENCE;
-    try (DatagramSocket socket = new DatagramSocket()) {
+    try (DatagramSocket socket = new DatagramSocket(from)) {
       socket.connect(to.address());
       socket.setSoTimeout(DATAGRAM_MILLIS);
       for (int sent = 0; sent < DATAGRAMS && echo == Echo.SILENCE; sent++) {

@@ -7,6 +7,7 @@ import dev.waggle.model.net.Ipv4;
 import dev.waggle.up.doctor.Finding.Level;
 import dev.waggle.up.doctor.Verdicts.Firewall;
 import dev.waggle.up.doctor.Verdicts.Listens;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -28,10 +29,10 @@ record Reachability(
   static final int TUNNEL_PORT = 51871;
 
   /** The address of every overlay's bridge, and the first one of the tunnel's subnet. */
-  private static final String BRIDGE = "169.254.187.2";
+  static final String BRIDGE = "169.254.187.2";
 
   private static final long TUNNEL = Ipv4.number("198.19.0.0");
-  private static final int ANY_PORT = 9;
+  static final int ANY_PORT = 9;
   private static final String OVERLAYS = "overlay networks";
   private static final String ENCRYPTED = "encrypted networks";
 
@@ -122,7 +123,9 @@ record Reachability(
       return verdicts.carries(purpose);
     }
     if (hasIt && through.filter(echo -> echo != Probes.Echo.NOT_SENT).isPresent()) {
-      return verdicts.carriesNothing(purpose);
+      return !encrypted && refusesDatagrams(other)
+          ? verdicts.blockedBehind(purpose)
+          : verdicts.carriesNothing(purpose);
     }
     Listens perhaps = idle ? Listens.NO : Listens.PERHAPS;
     return datagram(verdicts, encrypted, hasIt ? Listens.YES : perhaps);
@@ -147,6 +150,16 @@ record Reachability(
                     && swarm.inEffect().stream()
                         .anyMatch(row -> row.ingress() && !row.encrypted() && row.has(ip)))
         .map(ip -> connect(BRIDGE, ip));
+  }
+
+  /** Unlike a connect, a datagram is refused before the other machine's firewall sees it. */
+  private static boolean refusesDatagrams(NodeRow other) {
+    return other
+        .ingressAddress()
+        .filter(
+            ip ->
+                Probes.udp(new InetSocketAddress(BRIDGE, 0), new Endpoint(ip, ANY_PORT)).isAnswer())
+        .isPresent();
   }
 
   private static Probes.Echo connect(String from, String to) {

@@ -9,6 +9,10 @@ import java.util.Optional;
  */
 final class UserChain {
   private static final String FIREWALL = "firewall";
+
+  /** Not the node's own, which only its networks take, and only while it runs. */
+  private static final String JUMP = "-A (?!.*--comment waggle ).* -[jg] DOCKER-USER";
+
   private static final String CURE =
       ": move them to nftables (networking.md, Closing a published port)";
 
@@ -20,12 +24,20 @@ final class UserChain {
     if (rules.stream().noneMatch(rule -> rule.matches("-A DOCKER-USER (?!-j RETURN$).*"))) {
       return Optional.empty();
     }
-    if (rules.stream().noneMatch(rule -> rule.matches("-A .* -[jg] DOCKER-USER"))) {
+    if (rules.stream().noneMatch(rule -> rule.matches(JUMP))) {
       return Optional.of(
           Finding.warn(
               FIREWALL,
-              "nothing jumps to DOCKER-USER, so its rules close no port" + CURE,
+              "the engine does not jump to DOCKER-USER, so its rules close no port of its own containers"
+                  + CURE,
               "iptables -I FORWARD -j DOCKER-USER   # until the next boot"));
+    }
+    if (acceptsEarlier(rules)) {
+      return Optional.of(
+          Finding.fail(
+              FIREWALL,
+              "FORWARD accepts published ports before it jumps to DOCKER-USER, so a closed port may be open",
+              "iptables -I FORWARD -j DOCKER-USER"));
     }
     if (isOpenToIpv6(machine)) {
       return Optional.of(
@@ -45,6 +57,14 @@ final class UserChain {
                     + CURE,
                 "iptables -S DOCKER-USER")
             : Finding.ok(FIREWALL, "the rules in DOCKER-USER are in effect"));
+  }
+
+  private static boolean acceptsEarlier(List<String> rules) {
+    List<String> forward = rules.stream().filter(rule -> rule.startsWith("-A FORWARD ")).toList();
+    List<String> earlier = forward.stream().takeWhile(rule -> !rule.matches(JUMP)).toList();
+    return earlier.size() < forward.size()
+        && earlier.stream()
+            .anyMatch(rule -> rule.matches(".* (-j DOCKER\\S*|--comment waggle -j ACCEPT)"));
   }
 
   private static boolean isOpenToIpv6(Machine machine) {

@@ -67,7 +67,18 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     return Finding.ok(name, at + "/udp (" + purpose + ") carries traffic");
   }
 
-  /** It has not, although both machines have the network. */
+  /** Only a datagram has. */
+  Finding blockedBehind(String purpose) {
+    return Finding.fail(
+        name,
+        at
+            + "/udp ("
+            + purpose
+            + ") is open, but that machine's firewall drops input from the interfaces wb-*",
+        there("waggle doctor"));
+  }
+
+  /** Nothing has, although both machines have the network. */
   Finding carriesNothing(String purpose) {
     return Finding.fail(
             name,

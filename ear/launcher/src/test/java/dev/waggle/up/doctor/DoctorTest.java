@@ -188,13 +188,18 @@ class DoctorTest {
   @CsvSource({
     "-j RETURN, FORWARD -j DOCKER, false, 0 warned",
     "-i eth0 -j DROP, FORWARD -j DOCKER-USER, false, ok firewall",
-    "-i eth0 -j DROP, FORWARD -j DOCKER, false, WARN firewall nothing jumps",
+    "-i eth0 -j DROP, FORWARD -j DOCKER, false, WARN firewall the engine does not jump",
+    "-j DROP, FORWARD -j DOCKER-ISOLATION-STAGE-1;FORWARD -j DOCKER-USER, false, FAIL firewall FORWARD accepts",
+    "-j DROP, FORWARD -j DOCKER-USER;FORWARD -j DOCKER-FORWARD, false, ok firewall",
     "-i eth0 -j DROP, FORWARD -j DOCKER-USER, true, WARN firewall the engine uses nftables",
   })
   void rules_in_docker_user_that_do_not_or_will_not_work_are_found(
       String rule, String jump, boolean nftables, String said) throws IOException {
     // More than a pipe holds.
-    programs("seq 50000; echo '-A %s'; echo '-A DOCKER-USER %s'".formatted(jump, rule), "iptables");
+    programs(
+        "seq 50000; echo '-A %s'; echo '-A DOCKER-USER %s'"
+            .formatted(jump.replace(";", "\n-A "), rule),
+        "iptables");
     programs(Boolean.toString(nftables), "nft");
 
     assertThat(text(UserChain.check(machine).stream().toList())).contains(said);
