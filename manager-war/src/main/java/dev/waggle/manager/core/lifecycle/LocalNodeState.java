@@ -15,7 +15,9 @@ public sealed interface LocalNodeState {
     return "";
   }
 
-  /** A state that ends by itself within a bounded time. Requests and watches wait for its end. */
+  /**
+   * A state that ends by itself, whatever other machines do. Requests and watches wait for its end.
+   */
   sealed interface Transient extends LocalNodeState {}
 
   /** In no swarm. */

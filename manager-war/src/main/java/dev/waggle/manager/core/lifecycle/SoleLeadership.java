@@ -7,30 +7,30 @@ import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.lifecycle.NodeQuery.Submit;
 import java.time.Duration;
+import java.util.Optional;
 
-/** Waits until this node leads a log in which it votes alone. */
+/**
+ * Waits until this node leads a log in which it votes alone. That needs no other machine, so there
+ * is no timeout: only a failure of the log ends the wait.
+ */
 final class SoleLeadership {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
+
   private static final Duration POLL = Duration.ofMillis(10);
   private static final Duration RETRY = Duration.ofMillis(100);
 
   private SoleLeadership() {}
 
   static Flow await(LocalNode node) {
-    return await(node, node.after(LIMIT));
-  }
 
-  private static Flow await(LocalNode node, long deadline) {
-    if (node.facts().leads()) {
+    OpenLog log = node.facts().log().orElseThrow();
+    Optional<String> failure = log.failure().or(log::lastEntryDamaged);
+    if (failure.isPresent()) {
+      throw new IllegalStateException(failure.get());
+    }
+    if (log.leads()) {
       return flow().mark(Step.LEADERSHIP_HELD);
     }
-    if (node.isPast(deadline)) {
-      throw new IllegalStateException(
-          "this node did not become the leader of its own swarm within "
-              + LIMIT.toSeconds()
-              + " s");
-    }
-    return flow().pause(POLL).then(() -> await(node, deadline));
+    return flow().pause(POLL).then(() -> await(node));
   }
 
   /**
@@ -39,18 +39,14 @@ final class SoleLeadership {
    * @param command may be applied twice
    */
   static Flow decide(LocalNode node, Command<?> command) {
-    return decide(node, command, node.after(LIMIT));
-  }
 
-  private static Flow decide(LocalNode node, Command<?> command, long deadline) {
     return await(node)
         .ask(new Submit(command), done -> flow())
         .onFailure(
             failure ->
                 failure instanceof RejectedException rejected
                         && Undecided.contains(rejected.rejection())
-                        && !node.isPast(deadline)
-                    ? flow().pause(RETRY).then(() -> decide(node, command, deadline))
+                    ? flow().pause(RETRY).then(() -> decide(node, command))
                     : flow().fail(failure));
   }
 }

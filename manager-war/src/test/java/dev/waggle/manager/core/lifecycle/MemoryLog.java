@@ -66,7 +66,7 @@ final class MemoryLog implements OpenLog {
 
   @Override
   public Optional<String> failure() {
-    return Optional.empty();
+    return node.logFailure;
   }
 
   @Override

@@ -55,6 +55,7 @@ public final class MemoryNode implements NodeFacts {
   boolean portOpen;
   boolean logDamaged;
   boolean elected = true;
+  Optional<String> logFailure = Optional.empty();
 
   public MemoryNode(Optional<NodeIdentity> identity) {
     this.identity = identity;

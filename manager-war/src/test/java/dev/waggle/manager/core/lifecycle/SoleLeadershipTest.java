@@ -8,9 +8,11 @@ import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.lifecycle.NodeHarness.Client;
 import dev.waggle.manager.core.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.state.Rejection;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SoleLeadershipTest {
@@ -50,5 +52,27 @@ class SoleLeadershipTest {
         .isInstanceOfSatisfying(
             RejectedException.class, e -> assertThat(e.rejection()).isEqualTo(refusal));
     assertThat(node.jobs(Submit.class)).hasSize(1);
+  }
+
+  @Test
+  void a_slow_machine_is_waited_for() {
+    Client client = init(Undecided.NO_LEADER, Undecided.DEADLINE);
+    for (int term = 1; term <= 2; term++) {
+      node.jump(Duration.ofHours(1));
+      client.assertWaits();
+      node.facts.elected = true;
+      node.pass(1);
+    }
+    client.assertSucceeded();
+  }
+
+  @Test
+  void a_log_that_has_stopped_ends_the_wait_with_its_cause() {
+    Client client = init(Undecided.NO_LEADER);
+    node.facts.logFailure = Optional.of("the disk is full");
+    node.pass(1);
+
+    assertThat(client.failure()).hasMessage("the disk is full");
+    assertThat(node.facts.identity()).isEmpty();
   }
 }
