@@ -53,6 +53,10 @@ public final class Paths {
   public static final String ENLARGE_INGRESS = V1 + "/ingress/enlarge";
   public static final String CLIENTS = V1 + "/clients";
   public static final String BACKUP = V1 + "/backup";
+
+  /** Reports that the last backup is on the disk. */
+  public static final String BACKUP_WRITTEN = BACKUP + "/written";
+
   public static final String RESTORE = V1 + "/local/restore";
   public static final String RESTORE_PARTS = RESTORE + "/parts";
 

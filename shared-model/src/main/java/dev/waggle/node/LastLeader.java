@@ -1,6 +1,8 @@
 package dev.waggle.node;
 
 import dev.waggle.model.id.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -11,9 +13,41 @@ import java.util.Optional;
  *
  * @param at by this machine's clock
  * @param bootId of the machine at that time: a reboot may set the clock back
+ * @param uptimeSeconds of the machine at that time, which setting the clock does not change
  */
-public record LastLeader(int format, NodeId node, long epoch, Instant at, Optional<String> bootId) {
+public record LastLeader(
+    int format,
+    NodeId node,
+    long epoch,
+    Instant at,
+    Optional<String> bootId,
+    Optional<Long> uptimeSeconds) {
   public static final int FORMAT = 2;
+
+  public static LastLeader now(NodeId node, long epoch) {
+    return new LastLeader(FORMAT, node, epoch, Instant.now(), BootId.read(), uptime());
+  }
+
+  /**
+   * The time by the clock as it is now, which may have been set back. Never later than {@code at}:
+   * the uptime of a paused virtual machine may stand still.
+   */
+  public Instant corrected(Instant now) {
+    return uptimeSeconds
+        .filter(any -> isOfThisBoot())
+        .flatMap(then -> uptime().map(up -> now.minusSeconds(up - then)))
+        .filter(at::isAfter)
+        .orElse(at);
+  }
+
+  private static Optional<Long> uptime() {
+    try {
+      return Optional.of(
+          Long.valueOf(Files.readString(Path.of("/proc/uptime")).split("\\.", 2)[0]));
+    } catch (IOException | NumberFormatException e) {
+      return Optional.empty();
+    }
+  }
 
   public boolean isOfThisBoot() {
     return bootId.isPresent() && bootId.equals(BootId.read());

@@ -8,7 +8,6 @@ import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.BootId;
 import dev.waggle.node.LastLeader;
 import dev.waggle.node.RestoreFiles;
 import java.io.IOException;
@@ -51,10 +50,7 @@ final class EpochChoice {
     OptionalLong epoch = steering.heard(now);
     if (epoch.isPresent()) {
       try {
-        LastLeader.file(data)
-            .write(
-                new LastLeader(
-                    LastLeader.FORMAT, self, epoch.getAsLong(), Instant.now(), BootId.read()));
+        LastLeader.file(data).write(LastLeader.now(self, epoch.getAsLong()));
       } catch (IOException e) {
         LOG.log(Level.DEBUG, "cannot save when the leader was last heard: {0}", e.toString());
       }

@@ -78,7 +78,7 @@ class RestoreIT {
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     leader
         .backups()
-        .take(new BackupRequest(passphrase), leader.current())
+        .take(new BackupRequest(passphrase, false), leader.current())
         .writeTo(file::writeBytes);
     return file.toByteArray();
   }
@@ -222,7 +222,9 @@ class RestoreIT {
       throws IOException {
     agentFollows(worker, 1);
     LastLeader.file(worker.directory())
-        .write(new LastLeader(LastLeader.FORMAT, worker.id(), 1, Instant.now(), bootId));
+        .write(
+            new LastLeader(
+                LastLeader.FORMAT, worker.id(), 1, Instant.now(), bootId, Optional.empty()));
   }
 
   private static long epoch(LoopbackNode node) {

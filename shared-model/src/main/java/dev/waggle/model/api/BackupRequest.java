@@ -6,8 +6,9 @@ import java.util.Optional;
  * Body of {@code POST /waggle/v1/backup}.
  *
  * @param passphrase absent to encrypt with the swarm's unlock key
+ * @param confirms whether the backup counts only after {@code POST /waggle/v1/backup/written}
  */
-public record BackupRequest(Optional<String> passphrase) {
+public record BackupRequest(Optional<String> passphrase, boolean confirms) {
   @Override
   public String toString() {
     return "BackupRequest[***]";

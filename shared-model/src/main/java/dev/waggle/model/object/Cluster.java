@@ -76,7 +76,10 @@ public record Cluster(
    * @param settings settings of our own
    * @param clients who has got a certificate for the API, the oldest first
    * @param unlockHandover how far the newest unlock key is on its way to the operator
-   * @param backedUpAt when the last backup was taken. An older leader drops it, which is harmless
+   * @param backedUpAt when the last backup was requested. An older leader drops it, which is
+   *     harmless
+   * @param earlierBackupAt present until the client of that request reports its file as written:
+   *     the time of the last backup that counts, or 1970. An older leader drops it
    * @param restoration present if the swarm was restored from a backup
    * @param removedStacks the newest first. An older leader drops them, and they count as new
    */
@@ -97,6 +100,7 @@ public record Cluster(
       List<RemoteClient> clients,
       Optional<UnlockHandover> unlockHandover,
       Optional<Instant> backedUpAt,
+      Optional<Instant> earlierBackupAt,
       Optional<Restoration> restoration,
       Optional<List<RemovedStack>> removedStacks)
       implements ClusterBookkeepingBuilder.With {
@@ -108,6 +112,11 @@ public record Cluster(
 
     public Bookkeeping withTokens(String workerToken, String managerToken) {
       return with().workerToken(workerToken).managerToken(managerToken).build();
+    }
+
+    /** The time of the last backup that counts; 1970 if there is none. */
+    public Instant lastBackup() {
+      return earlierBackupAt.or(() -> backedUpAt).orElse(Instant.EPOCH);
     }
 
     /** As {@link UnlockHandover} has them. */

@@ -110,7 +110,7 @@ public final class BackupCommand {
   void backup(Path file, boolean byUnlockKey) throws Failure {
     requireReplaceable(file);
     BackupRequest request =
-        new BackupRequest(byUnlockKey ? Optional.empty() : Optional.of(passphrase.choose()));
+        new BackupRequest(byUnlockKey ? Optional.empty() : Optional.of(passphrase.choose()), true);
     Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
     try {
       Path part = PrivateFile.partOf(file);
@@ -126,6 +126,11 @@ public final class BackupCommand {
     } catch (IOException e) {
       throw Failure.of("cannot write " + file, e);
     }
+    node.confirmBackup()
+        .ifPresent(
+            why ->
+                out.println(
+                    "The swarm's alerts may not count this backup, so take another: " + why));
     if (byUnlockKey) {
       out.println("Keep today's unlock key with it, also after a rotation.");
     }

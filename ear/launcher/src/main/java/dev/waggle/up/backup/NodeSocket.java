@@ -1,11 +1,14 @@
 package dev.waggle.up.backup;
 
+import dev.waggle.dispatch.Paths;
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.up.DockerClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 
 /** The requests of these commands, on a node's API socket. */
 final class NodeSocket {
@@ -29,6 +32,18 @@ final class NodeSocket {
   /** The swarm's id, as short as Docker prints ids. */
   String shortSwarmId() throws Failure {
     return call("/swarm", at -> node.get(at, Swarm.class)).id().substring(0, SHORT_ID);
+  }
+
+  /** Returns why it failed. A leader of 0.3 lacks the route, and has counted the request. */
+  Optional<String> confirmBackup() {
+    try {
+      node.post(Paths.BACKUP_WRITTEN, Map.of());
+      return Optional.empty();
+    } catch (DockerClient.ErrorResponse e) {
+      return e.status() == NOT_FOUND ? Optional.empty() : Optional.of(e.getMessage());
+    } catch (IOException e) {
+      return Optional.of("no node answers on " + socket);
+    }
   }
 
   byte[] post(String path, Object body) throws Failure {

@@ -78,10 +78,11 @@ final class RejoinFiles {
 
   /** By when the agent last heard the leader of its epoch; no, if that is not known. */
   Outlived outlived(NodeId self, Followed.Call call) {
+    Instant now = Instant.now();
     return LastLeader.file(data)
         .read()
         .filter(last -> last.node().equals(self) && last.epoch() == heldEpoch())
-        .map(last -> Outlived.of(call, last.at(), !last.isOfThisBoot(), Instant.now()))
+        .map(last -> Outlived.of(call, last.corrected(now), !last.isOfThisBoot(), now))
         .orElse(Outlived.NO);
   }
 

@@ -28,15 +28,31 @@ public final class BackupCommands {
         (draft, context) ->
             secret(request, draft.state())
                 .then(
-                    secret -> {
-                      Cluster cluster = draft.state().cluster().orElseThrow();
-                      draft.put(
-                          cluster.withBookkeeping(
-                              cluster
-                                  .bookkeeping()
-                                  .withBackedUpAt(Optional.of(context.wallClock()))));
-                      return Verdict.accepted(cluster.id());
-                    }));
+                    secret ->
+                        note(
+                            draft,
+                            kept ->
+                                kept.withBackedUpAt(Optional.of(context.wallClock()))
+                                    .withEarlierBackupAt(
+                                        request.confirms()
+                                            ? Optional.of(kept.lastBackup())
+                                            : Optional.empty()))));
+  }
+
+  /** Lets the last backup count; may be repeated. */
+  public static Command<ClusterId> written() {
+    return Command.of(
+        ClusterId::new,
+        (draft, context) -> note(draft, kept -> kept.withEarlierBackupAt(Optional.empty())));
+  }
+
+  private static Verdict<ClusterId> note(Draft draft, UnaryOperator<Cluster.Bookkeeping> change) {
+    if (draft.state().cluster().isEmpty()) {
+      return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED));
+    }
+    Cluster cluster = draft.state().cluster().get();
+    draft.put(cluster.withBookkeeping(change.apply(cluster.bookkeeping())));
+    return Verdict.accepted(cluster.id());
   }
 
   /** The passphrase, or else an unlock key that the operator is known to have. */
@@ -75,7 +91,7 @@ public final class BackupCommands {
       change(
           draft,
           was -> was.withRestoredAt(was.restoredAt().or(() -> Optional.of(context.wallClock()))));
-      return Verdict.accepted(draft.state().cluster().orElseThrow().id());
+      return written().decide(draft, context); // a backup cannot hold its own confirmation
     };
   }
 

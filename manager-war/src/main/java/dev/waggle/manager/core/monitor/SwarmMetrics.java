@@ -79,10 +79,10 @@ final class SwarmMetrics {
     metrics.add(
         gauge(
             "waggle_backup_last_timestamp_seconds",
-            "When the last backup was requested; 0 if never.",
+            "When the last backup was written; 0 if never.",
             state
                 .cluster()
-                .flatMap(cluster -> cluster.bookkeeping().backedUpAt())
+                .map(cluster -> cluster.bookkeeping().lastBackup())
                 .map(Instant::getEpochSecond)
                 .orElse(0L)));
     state

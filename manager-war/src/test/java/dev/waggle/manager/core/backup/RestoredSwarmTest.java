@@ -274,11 +274,40 @@ class RestoredSwarmTest {
 
   @Test
   void the_history_says_who_took_a_backup_and_who_restored_it() {
-    assertThat(rowOf(BackupCommands.taken(new BackupRequest(Optional.of("long enough")))))
+    assertThat(rowOf(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), false))))
         .isEqualTo("uid 0: backup taken");
     swarm.restore(backup);
     assertThat(rowOf(BackupCommands.restored()))
         .startsWith("uid 0: restored from the backup of 2026-");
+  }
+
+  @Test
+  void a_backup_counts_when_its_client_has_written_it() {
+    BackupRequest request = new BackupRequest(Optional.of("long enough"), true);
+    assertThat(rowOf(BackupCommands.taken(request))).isEqualTo("uid 0: backup taken");
+    swarm.done(BackupCommands.taken(request));
+    swarm.done(BackupCommands.taken(request));
+    ClusterState inFile = swarm.state();
+    assertThat(lastBackup()).isEqualTo(Instant.EPOCH);
+
+    swarm.done(BackupCommands.written());
+    Instant written = lastBackup();
+    assertThat(written).isAfter(Instant.EPOCH);
+
+    swarm.restore(inFile);
+    swarm.done(BackupCommands.restored());
+    assertThat(lastBackup()).isEqualTo(written);
+  }
+
+  @Test
+  void the_backup_of_a_client_that_does_not_confirm_counts_at_once() {
+    swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), true)));
+    swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), false)));
+    assertThat(lastBackup()).isAfter(Instant.EPOCH);
+  }
+
+  private Instant lastBackup() {
+    return swarm.state().cluster().orElseThrow().bookkeeping().lastBackup();
   }
 
   private String rowOf(Command<ClusterId> command) {
@@ -295,9 +324,9 @@ class RestoredSwarmTest {
 
   @Test
   void no_backup_is_encrypted_with_a_weak_passphrase_or_a_key_that_nobody_has() {
-    BackupRequest byKey = new BackupRequest(Optional.empty());
+    BackupRequest byKey = new BackupRequest(Optional.empty(), false);
     assertThatThrownBy(
-            () -> swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("short")))))
+            () -> swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("short"), false))))
         .hasMessageContaining("8 to 1024");
     assertThatThrownBy(() -> swarm.done(BackupCommands.taken(byKey)))
         .hasMessageContaining("autolock is off");

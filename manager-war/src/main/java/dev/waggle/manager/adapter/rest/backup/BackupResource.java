@@ -4,6 +4,7 @@ import dev.waggle.dispatch.Followed;
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
+import dev.waggle.manager.core.backup.BackupCommands;
 import dev.waggle.manager.core.backup.BackupService;
 import dev.waggle.manager.core.decision.Proposals;
 import dev.waggle.model.api.BackupPart;
@@ -57,6 +58,13 @@ public class BackupResource {
     } catch (UncheckedIOException e) {
       throw new IOException("the client has not taken the whole backup", e);
     }
+  }
+
+  @POST
+  @Path(Paths.BACKUP_WRITTEN)
+  public Response written() {
+    proposals.submit(BackupCommands.written());
+    return Response.noContent().build();
   }
 
   @POST

@@ -150,6 +150,11 @@ final class WaggleOperations {
         .takes(BackupRequest.class)
         .sends("application/octet-stream", Shapes.BYTES, "The file for waggle restore.");
     api.post(
+            Paths.BACKUP_WRITTEN,
+            "confirmBackup",
+            "Reports that the last backup is on the disk. One that was taken with Confirms counts for the alerts only then.")
+        .answersNothing(204);
+    api.post(
             Paths.RESTORE_PARTS,
             "sendBackup",
             "Sends the next part of a backup to a node that is in no swarm. It needs the API socket.")

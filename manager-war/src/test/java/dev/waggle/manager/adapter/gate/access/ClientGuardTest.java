@@ -60,6 +60,7 @@ class ClientGuardTest {
           List.of(
               Paths.CLIENTS,
               Paths.BACKUP,
+              Paths.BACKUP_WRITTEN,
               Paths.RESTORE,
               Paths.FOLLOWED,
               Paths.RENEW,
