@@ -94,8 +94,8 @@ public final class SimManager {
     List<Decider> inOrder =
         new ArrayList<>(
             world.has(Bug.PLACED_BEFORE_SESSIONS)
-                ? Deciders.inOrder(dispatcher, state -> true)
-                : Deciders.inOrder(dispatcher));
+                ? Deciders.inOrder(dispatcher, ControlLimits.DEFAULT, state -> true)
+                : Deciders.inOrder(dispatcher, ControlLimits.DEFAULT));
     if (world.has(Bug.PAUSE_KEEPS_CONSENT)) {
       inOrder.add(new SparesPaused());
     }

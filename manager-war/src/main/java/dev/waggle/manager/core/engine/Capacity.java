@@ -7,6 +7,8 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import java.util.List;
@@ -26,7 +28,7 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
 
   /** Why the command that turned one draft into the other is refused. */
   Optional<Rejection> refusal(Draft before, Draft after) {
-    if (isTooMuch(before.state(), after.state())) {
+    if (isTooMuch(before.state(), after.state()) || hasTooManyTasks(before.state(), after)) {
       return Optional.of(Refusals.full(mostObjects));
     }
     if (!fullDisks.isEmpty() && isLarge(before.state(), after)) {
@@ -40,6 +42,47 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
   private boolean isTooMuch(ClusterState before, ClusterState after) {
     return after.objectsWanted() > before.objectsWanted()
         && Math.max(after.objectsWanted(), after.objectsHeld()) > mostObjects;
+  }
+
+  /**
+   * With the global tasks. Older versions did not count them, so a swarm may be far above this
+   * limit. It is refused nothing but more tasks, and takes more nodes until it really is full.
+   */
+  private boolean hasTooManyTasks(ClusterState before, Draft draft) {
+    ClusterState after = draft.state();
+    long room = mostObjects - after.objectsWanted();
+    if (after.globalWeights().isEmpty() || GlobalTasks.atMost(after) <= room) {
+      return false;
+    }
+    List<Node> nodes = after.nodes().stream().toList();
+    long added = after.replicasWanted() - before.replicasWanted();
+    boolean addsPlaces = false;
+    for (Change change : draft.unorderedChanges()) {
+      if (change.ref().kind() == ObjectKind.SERVICE) {
+        ServiceId id = new ServiceId(change.ref().key());
+        added += GlobalTasks.of(after, id, nodes) - GlobalTasks.of(before, id, nodes);
+      } else if (change instanceof Change.Put put && put.object() instanceof Node node) {
+        addsPlaces |= after.objectsHeld() > mostObjects && addsPlaces(before, node);
+      }
+    }
+    return (added > 0 || addsPlaces) && GlobalTasks.on(after, nodes) > room;
+  }
+
+  /**
+   * A joining node has no description yet, so it may meet any constraint. A manager is always
+   * admitted: it may be the one with a larger heap.
+   */
+  private static boolean addsPlaces(ClusterState before, Node node) {
+    return !node.mayLead()
+        && before
+            .nodes()
+            .get(node.id())
+            .map(
+                was ->
+                    !was.spec().labelsOrEmpty().equals(node.spec().labelsOrEmpty())
+                        && GlobalTasks.on(before, List.of(node))
+                            > GlobalTasks.on(before, List.of(was)))
+            .orElse(true);
   }
 
   private boolean isLarge(ClusterState before, Draft after) {

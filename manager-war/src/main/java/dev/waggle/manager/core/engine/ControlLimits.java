@@ -26,8 +26,7 @@ public record ControlLimits(
 
   /**
    * Of the heap, for each object. A service takes 2 KB, a task less; the rest is for a snapshot,
-   * which is several copies of everything, and for what nobody bounds (tasks of global services,
-   * tasks that have ended).
+   * which is several copies of everything.
    */
   private static final long HEAP_PER_OBJECT = 5 * 1024;
 

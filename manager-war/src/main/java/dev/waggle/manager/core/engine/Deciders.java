@@ -20,6 +20,7 @@ import dev.waggle.manager.core.policy.Rebalancer;
 import dev.waggle.manager.core.policy.StartGate;
 import dev.waggle.manager.core.policy.StartOrder;
 import dev.waggle.manager.core.policy.VolumePinner;
+import dev.waggle.manager.core.reap.HistoryTrimmer;
 import dev.waggle.manager.core.reap.PayloadReaper;
 import dev.waggle.manager.core.reap.TaskReaper;
 import dev.waggle.manager.core.restart.CrashLoop;
@@ -40,14 +41,15 @@ public final class Deciders {
   private Deciders() {}
 
   /** From who is there, to what should exist, to where it runs, to what may be forgotten. */
-  public static List<Decider> inOrder(Dispatcher dispatcher) {
-    return inOrder(dispatcher, dispatcher::isSettled);
+  public static List<Decider> inOrder(Dispatcher dispatcher, ControlLimits limits) {
+    return inOrder(dispatcher, limits, dispatcher::isSettled);
   }
 
   /**
    * @param isSettled whether the scheduler may begin; the simulation plants a mistake there
    */
-  public static List<Decider> inOrder(Dispatcher dispatcher, Predicate<ClusterState> isSettled) {
+  public static List<Decider> inOrder(
+      Dispatcher dispatcher, ControlLimits limits, Predicate<ClusterState> isSettled) {
     List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
     List<Decider> held = new ArrayList<>(List.of(new Autoscaler(dispatcher.usage())));
     held.addAll(
@@ -56,6 +58,7 @@ public final class Deciders {
             new Allocator(dispatcher.releases()),
             dispatcher::takesTasks,
             isSettled));
+    held.add(new HistoryTrimmer(limits.mostObjects()));
     all.add(new RestoreHold(held, dispatcher::takesTasks));
     all.add(new StackKeeper());
     all.add(new PayloadReaper());

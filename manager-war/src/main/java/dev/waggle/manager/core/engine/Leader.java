@@ -87,7 +87,8 @@ public final class Leader {
   public static Leader of(NodeId self, ControlLimits limits, ToLongFunction<Change> size) {
     Dispatcher dispatcher = new Dispatcher(self);
     return new Leader(
-        dispatcher, new ControlPlane(Deciders.inOrder(dispatcher), dispatcher, limits, size));
+        dispatcher,
+        new ControlPlane(Deciders.inOrder(dispatcher, limits), dispatcher, limits, size));
   }
 
   /**

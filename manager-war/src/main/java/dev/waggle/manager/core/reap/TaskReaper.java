@@ -46,11 +46,14 @@ public final class TaskReaper implements Decider {
       DirtyPlaces.tasks(draft, service).stream()
           .filter(task -> isRemovable(draft.state(), task, now))
           .forEach(draft::remove);
-      Optional<UpdateRun> run = runOf(draft.state(), service);
+
       draft.state().services().get(service).stream()
           .flatMap(found -> DirtyPlaces.withHistory(draft, found).values().stream())
           .filter(slot -> slot.size() > 1)
-          .forEach(slot -> trim(draft, slot, run, now));
+          .forEach(
+              slot ->
+                  surplus(draft.state(), slot, historyLimit(draft.state()), now)
+                      .forEach(draft::remove));
       unusedSpecs(draft.state(), service).forEach(draft::remove);
     }
   }
@@ -73,25 +76,30 @@ public final class TaskReaper implements Decider {
     return state.services().get(service).flatMap(found -> found.bookkeeping().updateRun());
   }
 
-  private static void trim(Draft draft, List<Task> slot, Optional<UpdateRun> run, long now) {
+  private static long historyLimit(ClusterState state) {
+    return state.cluster().map(Cluster::spec).map(s -> s.taskHistoryRetentionLimit()).orElse(-1L);
+  }
+
+  /** The tasks of a slot that may go with that history limit, the oldest first. */
+  static List<Task> surplus(ClusterState state, List<Task> slot, long history, long now) {
     Task newest =
         slot.stream()
             .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
             .orElseThrow();
-    long limit = limit(draft.state(), newest);
-    if (limit >= 0 && slot.size() > limit) {
-      slot.stream()
-          .filter(task -> !task.equals(newest))
-          .filter(task -> !isCountedBy(run, task))
-          .filter(task -> !settles(task, newest))
-          .filter(
-              task ->
-                  hasEnded(draft.state(), task, now)
-                      || (neverRan(task) && !DesiredState.isWanted(task)))
-          .sorted(OLDEST_FIRST)
-          .limit(slot.size() - limit)
-          .forEach(draft::remove);
+    long limit = limit(state, newest, history);
+    if (limit < 0 || slot.size() <= limit) {
+      return List.of();
     }
+    Optional<UpdateRun> run = newest.serviceId().flatMap(service -> runOf(state, service));
+    return slot.stream()
+        .filter(task -> !task.equals(newest))
+        .filter(task -> !isCountedBy(run, task))
+        .filter(task -> !settles(task, newest))
+        .filter(
+            task -> hasEnded(state, task, now) || (neverRan(task) && !DesiredState.isWanted(task)))
+        .sorted(OLDEST_FIRST)
+        .limit(slot.size() - limit)
+        .toList();
   }
 
   /** What has completed says that the slot of its run is done, whatever was tried after it. */
@@ -109,10 +117,9 @@ public final class TaskReaper implements Decider {
   }
 
   /** Tasks to keep in a slot: all those that the restart rule counts, negative for all. */
-  private static long limit(ClusterState state, Task newest) {
+  private static long limit(ClusterState state, Task newest, long history) {
     long attempts = RestartRule.maxAttempts(state, newest);
-    long history =
-        state.cluster().map(Cluster::spec).map(s -> s.taskHistoryRetentionLimit()).orElse(-1L);
+
     boolean keepsRuns =
         RestartRule.isScheduled(state, newest) && (history < 0 || history > attempts);
     long limit = attempts == 0 || keepsRuns ? history : attempts + 1;

@@ -5,7 +5,6 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
-import dev.waggle.model.spec.service.ServiceMode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -36,8 +35,7 @@ public record Place(long slot, Optional<NodeId> node) implements Comparable<Plac
 
   /** Whether the service has its places on nodes. */
   public static boolean isOnNodes(Service service) {
-    ServiceMode mode = service.spec().modeOrDefault();
-    return mode instanceof ServiceMode.Global || mode instanceof ServiceMode.GlobalJob;
+    return service.spec().modeOrDefault().runsOnEachNode();
   }
 
   /** The place of a task of the service. */

@@ -361,9 +361,24 @@ public final class ClusterState {
     return objectsMade() + tasks().size();
   }
 
-  /** The same with the tasks that all services are meant to have. */
+  /** The same with the tasks that the replicated services and jobs are meant to have. */
   public long objectsWanted() {
     return objectsMade() + serviceIndexes.wantedTasks();
+  }
+
+  /** The networks of all tasks. Each is a copy, as large as an object. */
+  public long attachmentsHeld() {
+    return taskIndexes.attachments();
+  }
+
+  /** For each global service or job, as how many objects one of its tasks counts. */
+  public Table<ServiceId, Long> globalWeights() {
+    return serviceIndexes.onNodes();
+  }
+
+  /** The tasks' share of {@link #objectsWanted}. */
+  public long replicasWanted() {
+    return serviceIndexes.wantedTasks();
   }
 
   private long objectsMade() {

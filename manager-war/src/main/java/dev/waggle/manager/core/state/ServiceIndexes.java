@@ -19,6 +19,7 @@ import org.pcollections.TreePSet;
  * What is derived from the services: kept up to date with each change, never stored.
  *
  * @param byPreviousPayload by the ids of the secrets and configs that the previous spec uses
+ * @param onNodes the global services and jobs, each with the weight of one of its tasks
  * @param wantedTasks that all services together are meant to have, each once more for each of its
  *     networks
  * @param longText what their specs have beyond the usual, see {@link SpecText}
@@ -31,6 +32,7 @@ record ServiceIndexes(
     Index<String, ServiceId> byPreviousPayload,
     TreePSet<ServiceId> updating,
     Table<ServiceId, Service> withPolicies,
+    Table<ServiceId, Long> onNodes,
     long wantedTasks,
     long longText) {
   static ServiceIndexes empty() {
@@ -41,6 +43,7 @@ record ServiceIndexes(
         Index.empty(),
         Index.empty(),
         TreePSet.empty(),
+        Table.empty(),
         Table.empty(),
         0,
         0);
@@ -61,6 +64,12 @@ record ServiceIndexes(
         byPreviousPayload.movedAll(service, previousPayloads(before), previousPayloads(after)),
         updates ? updating.plus(service) : updating.minus(service),
         withPolicies.changed(service, after.filter(s -> s.bookkeeping().policy().isPresent())),
+        onNodes.changed(
+            service,
+            after
+                .map(Service::spec)
+                .filter(spec -> spec.modeOrDefault().runsOnEachNode())
+                .map(ServiceIndexes::weight)),
         wantedTasks + wanted(after) - wanted(before),
         longText + longText(after) - longText(before));
   }

@@ -18,7 +18,8 @@ record TaskIndexes(
     Table<TaskId, Task> delayed,
     Table<TaskId, Task> moving,
     Table<TaskId, Task> looping,
-    Index<TaskId, TaskId> byMovedFrom) {
+    Index<TaskId, TaskId> byMovedFrom,
+    long attachments) {
 
   static TaskIndexes empty() {
     return new TaskIndexes(
@@ -29,7 +30,8 @@ record TaskIndexes(
         Table.empty(),
         Table.empty(),
         Table.empty(),
-        Index.empty());
+        Index.empty(),
+        0);
   }
 
   /** Tasks change, one after the other. */
@@ -42,6 +44,7 @@ record TaskIndexes(
     private Table<TaskId, Task> moving;
     private Table<TaskId, Task> looping;
     private Index<TaskId, TaskId> byMovedFrom;
+    private long attachments;
 
     Builder(TaskIndexes base) {
       byNode = new TasksByNode.Builder(base.byNode, TaskIndexes::isActive);
@@ -52,6 +55,7 @@ record TaskIndexes(
       moving = base.moving;
       looping = base.looping;
       byMovedFrom = base.byMovedFrom;
+      attachments = base.attachments;
     }
 
     void change(TaskId task, Optional<Task> before, Optional<Task> after) {
@@ -64,11 +68,20 @@ record TaskIndexes(
       moving = moved(moving, task, one -> one.openMove().isPresent(), before, after);
       looping = moved(looping, task, TaskIndexes::isLooping, before, after);
       byMovedFrom = byMovedFrom.moved(task, movedFrom(before), movedFrom(after));
+      attachments += attachmentsOf(after) - attachmentsOf(before);
     }
 
     TaskIndexes build() {
       return new TaskIndexes(
-          byService, bySlot, byNode.build(), unassigned, delayed, moving, looping, byMovedFrom);
+          byService,
+          bySlot,
+          byNode.build(),
+          unassigned,
+          delayed,
+          moving,
+          looping,
+          byMovedFrom,
+          attachments);
     }
   }
 
@@ -105,5 +118,9 @@ record TaskIndexes(
 
   private static Optional<TaskId> movedFrom(Optional<Task> task) {
     return task.flatMap(Task::openMove).map(TaskMove::from);
+  }
+
+  private static int attachmentsOf(Optional<Task> task) {
+    return task.map(one -> one.attachmentsOrEmpty().size()).orElse(0);
   }
 }

@@ -14,6 +14,11 @@ public sealed interface ServiceMode {
     return 0;
   }
 
+  /** Whether it is a global service or a global job. */
+  default boolean runsOnEachNode() {
+    return this instanceof Global || this instanceof GlobalJob;
+  }
+
   /** The word of the API's {@code mode} filter. */
   String apiName();
 
