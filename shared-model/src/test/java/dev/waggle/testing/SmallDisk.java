@@ -67,7 +67,12 @@ public final class SmallDisk implements AutoCloseable {
 
   /** No file can be created any more. */
   public void useUpInodes() {
-    assertThat(run("mount", "-o", "remount,nr_inodes=100", mount)).isTrue();
+    useUpInodes(100);
+  }
+
+  /** The same on a disk that may have up to so many files already. */
+  public void useUpInodes(int total) {
+    assertThat(run("mount", "-o", "remount,nr_inodes=" + total, mount)).isTrue();
     try {
       for (int i = 0; ; i++) {
         Files.createFile(mount.resolve("inode-" + i));

@@ -45,10 +45,10 @@ public final class LogFile extends Handler {
   /** Not a channel: a thread that logs while it is interrupted would close that. */
   private @Nullable RandomAccessFile file;
 
-  /** For {@code logging.properties}. The temporary directory is {@code DATA/tmp/RUN}. */
+  /** For {@code logging.properties}. */
   public LogFile() throws ReflectiveOperationException {
     this(
-        Path.of(System.getProperty("java.io.tmpdir"), "../../log").normalize(),
+        Path.of(System.getProperty("waggle.data.dir"), "log"),
         FILE_BYTES,
         Class.forName(
                 LogManager.getLogManager().getProperty(LogFile.class.getName() + ".formatter"))

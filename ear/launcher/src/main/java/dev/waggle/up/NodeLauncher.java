@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -22,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Arguments: those of {@link Preflight}, {@code server=DIR}, where the build has unpacked the
  * server, {@code root=DIR}, the checkout or installation, {@code typed=COMMAND}, how its user calls
- * the script, and {@code archive=FILE}, the class archive that this start has to do without; then
- * {@code --} and the server's own. Exit status 1 and one line on standard error if the node cannot
- * start.
+ * the script, {@code in-memory=PREFIX} for {@link RunDirectory#sweepMemory}, and {@code
+ * archive=FILE}, the class archive that this start has to do without; then {@code --} and the
+ * server's own. Exit status 1 and one line on standard error if the node cannot start.
  */
 public final class NodeLauncher {
   private static final String SERVER = "fish.payara.micro.impl.PayaraMicroImpl";
@@ -50,7 +51,9 @@ public final class NodeLauncher {
     Path data = Path.of(settings.getOrDefault("data", "."));
     Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
     try {
-      RunDirectory.take(data, temporary).holdUntilExit();
+      RunDirectory run = RunDirectory.take(data, temporary);
+      run.holdUntilExit();
+      Optional.ofNullable(settings.get("in-memory")).map(Path::of).ifPresent(run::sweepMemory);
       Preflight preflight = new Preflight(settings);
       preflight.check();
       preflight.warning().ifPresent(Console::say);
@@ -64,9 +67,17 @@ public final class NodeLauncher {
                 + " prepare for a faster start");
       }
       Path server = Path.of(settings.getOrDefault("server", "."));
+      if (!temporary.startsWith(data)) {
+        Console.say(
+            "the disk of "
+                + data
+                + " is full or nearly so: this run keeps its temporary files in "
+                + temporary);
+      }
       NativeCrypto.installInBackground(server.resolveSibling("lib"));
       Path root = rootDirectory(server, temporary.resolve("server"));
-      String[] ofServer = unpacked(Arrays.copyOfRange(arguments, mark + 1, arguments.length), data);
+      String[] ofServer =
+          unpacked(Arrays.copyOfRange(arguments, mark + 1, arguments.length), data, temporary);
       StartGuard.watch(data);
       ReadyNotice.sendWhenReady(
           data, settings.getOrDefault("root", ""), settings.getOrDefault("engine", ""));
@@ -106,17 +117,32 @@ public final class NodeLauncher {
    * The server's arguments, with each {@code --deploy NAME.war:CONTEXT} unpacked. The new paths are
    * relative to the data directory, in which the node runs: its own path may have a colon.
    */
-  static String[] unpacked(String[] arguments, Path data) {
+  static String[] unpacked(String[] arguments, Path data, Path run) {
     String[] changed = arguments.clone();
     for (int at = 1; at < arguments.length; at++) {
       Matcher war = WAR.matcher(arguments[at]);
       if (arguments[at - 1].equals("--deploy") && war.matches()) {
-        Path directory = RunDirectory.APPLICATIONS.resolve(war.group(2));
-        UnpackedWar.reconcile(Path.of(war.group(1)), data.resolve(directory));
+        Path directory = unpack(Path.of(war.group(1)), war.group(2), data, run);
+        NativeTransport.keep(data.resolve(directory), data);
         changed[at] = directory + war.group(3);
       }
     }
     return changed;
+  }
+
+  /** After an upgrade on a full disk the WAR goes where the run is: into memory. */
+  private static Path unpack(Path war, String name, Path data, Path run) {
+    Path kept = RunDirectory.APPLICATIONS.resolve(name);
+    try {
+      UnpackedWar.reconcile(war, data.resolve(kept));
+      return kept;
+    } catch (CannotStart e) {
+      if (run.startsWith(data)) {
+        throw e;
+      }
+      UnpackedWar.reconcile(war, run.resolve(name));
+      return run.resolve(name);
+    }
   }
 
   private static void copy(Path from, Path to) throws IOException {

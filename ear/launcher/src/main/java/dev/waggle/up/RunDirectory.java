@@ -8,6 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -19,8 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run of a node writes, {@code DATA/tmp/NAME}. Who else is alive is told by locks, which
- * end with their process, and never by a process id: in a container each node is process 1.
+ * What one run of a node writes, {@code DATA/tmp/NAME}, or a directory in memory if that disk is
+ * full. Who else is alive is told by locks, which end with their process, and never by a process
+ * id: in a container each node is process 1.
  */
 final class RunDirectory implements AutoCloseable {
   /** The {@link UnpackedWar}s in the data directory, which outlive a run. */
@@ -73,12 +76,21 @@ final class RunDirectory implements AutoCloseable {
             file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
     try {
       requireLock(data, channel);
-      channel.truncate(0);
-      channel.write(US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0);
+      writePid(channel);
       return channel;
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;
+    }
+  }
+
+  /** In place, so that the file keeps its block. */
+  private static void writePid(FileChannel channel) {
+    try {
+      channel.truncate(
+          channel.write(US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0));
+    } catch (IOException e) {
+      // A full disk stops no node, and only a message needs the number.
     }
   }
 
@@ -131,6 +143,25 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
+  /**
+   * Removes what killed runs have left in memory. Other users may create such names there, too.
+   *
+   * @param prefix how the paths of this data directory's runs begin
+   */
+  void sweepMemory(Path prefix) {
+    try (DirectoryStream<Path> runs =
+        Files.newDirectoryStream(prefix.resolveSibling(""), prefix.getFileName() + "*")) {
+      for (Path run : runs) {
+        if (!run.equals(own)
+            && Files.getOwner(run, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own))) {
+          delete(run);
+        }
+      }
+    } catch (IOException | UncheckedIOException | DirectoryIteratorException e) {
+      // The machine has no such directory, or its next boot empties it.
+    }
+  }
+
   /** Follows no link. */
   static void delete(Path tree) throws IOException {
     if (Files.notExists(tree, LinkOption.NOFOLLOW_LINKS)) {
@@ -147,6 +178,8 @@ final class RunDirectory implements AutoCloseable {
 
   /** Holds this until the JVM exits, and removes the directory then. */
   void holdUntilExit() {
+    own.toFile().deleteOnExit(); // before libraries mark their files in it
+
     Runtime.getRuntime().addShutdownHook(new Thread(this::markForDeletion, "run-directory"));
   }
 

@@ -3,6 +3,7 @@ package dev.waggle.agent.adapter.gate;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.waggle.json.EngineJson;
+import dev.waggle.node.SocketReserve;
 import dev.waggle.node.Threads;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -71,7 +72,7 @@ public final class GateSocket implements AutoCloseable {
     Files.deleteIfExists(path);
     server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     try {
-      server.bind(UnixDomainSocketAddress.of(path), BACKLOG);
+      SocketReserve.bind(() -> server.bind(UnixDomainSocketAddress.of(path), BACKLOG));
       Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
     } catch (IOException e) {
       server.close();

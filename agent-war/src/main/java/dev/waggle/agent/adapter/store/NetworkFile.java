@@ -252,6 +252,9 @@ public final class NetworkFile {
 
   /** Notes whose key is on disk; false if that has failed. */
   public boolean keyBelongsTo(NodeId node) {
+    if (keyOwner().equals(Optional.of(node))) {
+      return true; // nothing is written: the disk may be full
+    }
     try {
       WholeFile.replaceDurably(
           directory, Map.of(KEY_OWNER, node.value().getBytes(StandardCharsets.UTF_8)));

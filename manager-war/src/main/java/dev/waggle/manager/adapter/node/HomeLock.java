@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.waggle.node.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -64,10 +65,7 @@ final class HomeLock implements AutoCloseable {
       if (lock == null) {
         throw inUse(home, holder(channel));
       }
-      channel.truncate(0);
-      String pid = ProcessHandle.current().pid() + "\n";
-      channel.write(ByteBuffer.wrap(pid.getBytes(US_ASCII)), 0);
-      channel.force(true);
+      writePid(channel);
       return channel;
     } catch (OverlappingFileLockException e) {
       channel.close();
@@ -77,6 +75,18 @@ final class HomeLock implements AutoCloseable {
     } catch (IOException | RuntimeException e) {
       channel.close();
       throw e;
+    }
+  }
+
+  /** In place, so that the file keeps its block. Only a message needs the number. */
+  private static void writePid(FileChannel channel) throws IOException {
+    try {
+      channel.truncate(channel.write(US_ASCII.encode(ProcessHandle.current().pid() + "\n"), 0));
+      channel.force(true);
+    } catch (IOException e) {
+      if (!DiskSpace.isFull(e)) {
+        throw e;
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate.listener;
 
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import dev.waggle.node.SocketReserve;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -89,7 +90,7 @@ public final class SocketListener {
                 });
   }
 
-  /** Binds in a directory that nobody else can enter, sets the mode, then moves into place. */
+  /** Binds under a hidden name, sets the mode, then moves into place. */
   public void open() {
     open(Optional.empty());
   }
@@ -99,19 +100,10 @@ public final class SocketListener {
     if (closed) {
       return;
     }
-    Path hidden = socket.resolveSibling(".gate");
-    Path bound = hidden.resolve("s");
+    Path bound = socket.resolveSibling(".gate");
     try {
-      clear(hidden);
-      Files.createDirectory(
-          hidden,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      ChannelFuture binding = bootstrap.bind(new DomainSocketAddress(bound.toFile()));
-      binding.awaitUninterruptibly();
-      if (!binding.isSuccess()) {
-        throw new IOException(binding.cause().getMessage(), binding.cause());
-      }
-      listening = Optional.of(binding.channel());
+      clear(bound);
+      bindPrivately(bound);
       Files.setPosixFilePermissions(bound, PosixFilePermissions.fromString("rw-------"));
       asOpenAs.ifPresent(other -> letGroupIn(bound, other));
       if (group.isPresent()) {
@@ -120,11 +112,32 @@ public final class SocketListener {
       }
       file = Optional.of(key(bound));
       Files.move(bound, socket, StandardCopyOption.ATOMIC_MOVE);
-      clear(hidden);
+
     } catch (IOException e) {
       listening.ifPresent(Channel::close);
       throw new GateException("cannot open the socket " + socket + ": " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Linux gives the file the mode of the unbound socket. A private directory would keep others out,
+   * too, but a full disk has no block for it.
+   */
+  private void bindPrivately(Path path) throws IOException {
+    EpollServerDomainSocketChannel channel =
+        (EpollServerDomainSocketChannel) await(bootstrap.register());
+    listening = Optional.of(channel);
+    Files.setPosixFilePermissions(
+        Path.of("/proc/self/fd/" + channel.fd().intValue()),
+        PosixFilePermissions.fromString("rw-------"));
+    SocketReserve.bind(() -> await(channel.bind(new DomainSocketAddress(path.toFile()))));
+  }
+
+  private static Channel await(ChannelFuture step) throws IOException {
+    if (!step.awaitUninterruptibly().isSuccess()) {
+      throw new IOException(step.cause().getMessage(), step.cause());
+    }
+    return step.channel();
   }
 
   /** Checks again who may use the other socket: an engine may start later than the node. */
@@ -150,7 +163,9 @@ public final class SocketListener {
   }
 
   private static void clear(Path hidden) throws IOException {
-    Files.deleteIfExists(hidden.resolve("s"));
+    if (Files.isDirectory(hidden, LinkOption.NOFOLLOW_LINKS)) {
+      Files.deleteIfExists(hidden.resolve("s")); // left by 0.3
+    }
     Files.deleteIfExists(hidden);
   }
 

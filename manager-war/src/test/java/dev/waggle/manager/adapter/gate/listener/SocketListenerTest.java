@@ -57,8 +57,8 @@ class SocketListenerTest {
             () -> {
               while (!over.get()) {
                 mode(node.socket()).ifPresent(modes::add);
-                // What lies in the hidden directory may be wider: nobody else can enter that.
-                mode(node.dir.resolve(".gate")).map(m -> "directory " + m).ifPresent(modes::add);
+
+                mode(node.dir.resolve(".gate")).ifPresent(modes::add);
               }
             });
     watcher.start();
@@ -66,7 +66,7 @@ class SocketListenerTest {
     Eventually.holds(() -> modes.contains("rw-------"));
     over.set(true);
     watcher.join();
-    modes.remove("directory rwx------");
+
     assertThat(modes).containsExactly("rw-------");
     assertThat(node.dir.resolve(".gate")).doesNotExist();
   }
