@@ -58,6 +58,8 @@ class FullDiskStartIT {
     Trees.delete(data().resolve("tmp/applications/agent"));
     start();
     assertWorks("upgraded");
+    assertThat(api.post("/waggle/v1/settings", "{\"Rebalance\":true}").status()).isEqualTo(200);
+    await().during(Duration.ofSeconds(3)).until(() -> !said().contains("autolock"));
     Path killed = runDirectory();
     node.destroyForcibly().waitFor();
 

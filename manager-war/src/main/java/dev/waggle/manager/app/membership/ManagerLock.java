@@ -121,13 +121,15 @@ final class ManagerLock implements AutoCloseable {
     noteFetches();
     boolean leads = current.thisNodeLeads(); // first: the state read after it is the newest
     boolean hasAll = leads || current.group().filter(ManagerLock::hasAll).isPresent();
+    Optional<LockSetting> said =
+        current.known().flatMap(ClusterState::cluster).map(LockSetting::of);
     try {
-      current
-          .known()
-          .flatMap(ClusterState::cluster)
-          .map(LockSetting::of)
-          .ifPresent(said -> follow(said, leads, hasAll));
+      said.ifPresent(setting -> follow(setting, leads, hasAll));
     } catch (RuntimeException e) {
+      if (said.flatMap(LockSetting::key).or(() -> home.lockSetting().key()).isEmpty()) {
+        LOG.log(Level.DEBUG, "cannot note that autolock is still off, retrying", e);
+        return;
+      }
       warn(
           "This manager could not apply the swarm's autolock setting to its disk, and is"
               + " retrying. Keep the previous unlock key, if any, and also save the key that"

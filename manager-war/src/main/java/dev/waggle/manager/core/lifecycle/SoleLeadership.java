@@ -14,6 +14,8 @@ import java.util.Optional;
  * is no timeout: only a failure of the log ends the wait.
  */
 final class SoleLeadership {
+  /** A command that never succeeds must not hold the node for ever. */
+  private static final int MAX_ATTEMPTS = 60;
 
   private static final Duration POLL = Duration.ofMillis(10);
   private static final Duration RETRY = Duration.ofMillis(100);
@@ -21,7 +23,6 @@ final class SoleLeadership {
   private SoleLeadership() {}
 
   static Flow await(LocalNode node) {
-
     OpenLog log = node.facts().log().orElseThrow();
     Optional<String> failure = log.failure().or(log::lastEntryDamaged);
     if (failure.isPresent()) {
@@ -39,14 +40,18 @@ final class SoleLeadership {
    * @param command may be applied twice
    */
   static Flow decide(LocalNode node, Command<?> command) {
+    return decide(node, command, 1);
+  }
 
+  private static Flow decide(LocalNode node, Command<?> command, int attempt) {
     return await(node)
         .ask(new Submit(command), done -> flow())
         .onFailure(
             failure ->
                 failure instanceof RejectedException rejected
                         && Undecided.contains(rejected.rejection())
-                    ? flow().pause(RETRY).then(() -> decide(node, command))
+                        && attempt < MAX_ATTEMPTS
+                    ? flow().pause(RETRY).then(() -> decide(node, command, attempt + 1))
                     : flow().fail(failure));
   }
 }

@@ -4,10 +4,16 @@ import dev.waggle.manager.core.decision.Decider;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.slot.DirtyPlaces;
 import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.slot.TaskData;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Task;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Deletes finished tasks when the heap is nearly full, as a history limit of 1 would. No request
@@ -42,10 +48,28 @@ public final class HistoryTrimmer implements Decider {
                     : DirtyPlaces.withHistory(draft, service))
         .flatMap(places -> places.values().stream())
         .filter(slot -> slot.size() > 1)
-        .flatMap(slot -> TaskReaper.surplus(state, slot, 1, context.clusterMillis()).stream())
+        .flatMap(slot -> dispensable(state, slot, context.clusterMillis()))
         .limit(BATCH)
         .takeWhile(task -> isCrowded(draft.state()))
         .forEachOrdered(draft::remove);
+  }
+
+  /**
+   * The last task that ran with local data tells where that is, and its anonymous volumes go with
+   * it.
+   */
+  private static Stream<Task> dispensable(ClusterState state, List<Task> slot, long nowMillis) {
+    List<Task> surplus = TaskReaper.surplus(state, slot, 1, nowMillis);
+    Optional<Task> kept =
+        surplus.stream()
+            .map(task -> new TaskData(state, task))
+            .filter(
+                data ->
+                    data.hasRun()
+                        && !(data.mounted().isEmpty() && data.task().anonymousVolumes().isEmpty()))
+            .map(TaskData::task)
+            .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
+    return surplus.stream().filter(task -> !kept.equals(Optional.of(task)));
   }
 
   private boolean isCrowded(ClusterState state) {

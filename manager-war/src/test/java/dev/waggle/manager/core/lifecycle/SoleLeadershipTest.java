@@ -10,6 +10,7 @@ import dev.waggle.manager.core.lifecycle.NodeQuery.Submit;
 import dev.waggle.manager.core.state.Rejection;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +74,19 @@ class SoleLeadershipTest {
     node.pass(1);
 
     assertThat(client.failure()).hasMessage("the disk is full");
+    assertThat(node.facts.identity()).isEmpty();
+  }
+
+  @Test
+  void a_command_that_always_costs_the_leadership_fails_in_the_end() {
+    Client client =
+        init(Collections.nCopies(100, Undecided.LOST_LEADERSHIP).toArray(Rejection[]::new));
+    for (int term = 0; term < 90; term++) {
+      node.facts.elected = true;
+      node.pass(1);
+    }
+
+    assertThat(client.failure()).isInstanceOf(RejectedException.class);
     assertThat(node.facts.identity()).isEmpty();
   }
 }

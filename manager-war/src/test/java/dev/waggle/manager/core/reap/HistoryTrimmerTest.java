@@ -15,9 +15,11 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HistoryTrimmerTest {
@@ -72,5 +74,19 @@ class HistoryTrimmerTest {
     applied.events().forEach(second::markDirty);
     trimmer.decide(second, at(9_000));
     assertThat(second.state().objectsHeld()).isEqualTo(9);
+  }
+
+  @Test
+  void the_last_task_that_ran_with_local_data_stays() {
+    ClusterState state = looping(service("web"), 20);
+    Draft draft = new Draft(state);
+    ContainerStatus ran =
+        new ContainerStatus(
+            "c", 7, 1, Optional.of(new ContainerStatus.Bookkeeping(List.of("a".repeat(64)))));
+    state.tasks().stream()
+        .filter(task -> task.bookkeeping().createdAtMillis() <= 5)
+        .forEach(task -> draft.put(task.withStatus(task.status().withContainerStatus(ran))));
+
+    assertThat(left(draft.state(), 1)).containsExactly(5L, 21L);
   }
 }
