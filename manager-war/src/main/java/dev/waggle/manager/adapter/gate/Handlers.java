@@ -116,9 +116,9 @@ final class Handlers {
             engine("GET /containers/json", new TaskFilter()),
 
             // The swarm's names and ids of a container's networks
-            engine("GET /containers/json", new ShownContainers(networks, true)),
-            engine("GET /containers/*/json", new ShownContainers(networks, false)),
-            engine("GET /system/df", new ShownContainers(networks, true)),
+            engine("GET /containers/json", new ShownContainers(networks, socket, true)),
+            engine("GET /containers/*/json", new ShownContainers(networks, socket, false)),
+            engine("GET /system/df", new ShownContainers(networks, socket, true)),
 
             // Options that an older engine would ignore, and then do something else
             engine("POST /images/*/push", new NewerParameter("platform", "1.46")),

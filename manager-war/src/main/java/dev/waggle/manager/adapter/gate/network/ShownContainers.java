@@ -9,21 +9,26 @@ import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonObjects;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.node.SharedSocket;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The containers in an engine's answer, with the swarm's names and ids in place of the stand-ins'.
- * The answer streams, and containers that never were on a network of the swarm keep their bytes.
+ * They also get their {@link ShownSocket}. The answer streams, and other containers keep their
+ * bytes.
  *
  * @param inLists whether the answer has lists of containers, or is one
  */
-public record ShownContainers(KnownNetworks known, boolean inLists) implements Handler {
+public record ShownContainers(
+    KnownNetworks known, Supplier<Optional<SharedSocket>> socket, boolean inLists)
+    implements Handler {
   private static final String TASK = "com.docker.swarm.task.id";
 
   @Override
@@ -38,18 +43,26 @@ public record ShownContainers(KnownNetworks known, boolean inLists) implements H
 
   @Override
   public Optional<AnswerFilter> filterAnswer(ApiRequest request) {
-    return request.upstreams().swarm().map(swarm -> new Filter(known, request, inLists));
+    Optional<SharedSocket> ours = socket.get();
+    return request.upstreams().swarm().isPresent() || ours.isPresent()
+        ? Optional.of(new Filter(known, ours, request, inLists))
+        : Optional.empty();
   }
 
   private static final class Filter implements AnswerFilter {
     private final KnownNetworks known;
     private final KnownNetworks.Lookup lookup;
     private final JsonObjects objects;
+    private final Optional<SharedSocket> socket;
+    private final boolean inSwarm;
 
     /** What Docker's tasks show, whose networks are all among their endpoints. */
     private final String modeOfTasks;
 
-    Filter(KnownNetworks known, ApiRequest request, boolean inLists) {
+    Filter(
+        KnownNetworks known, Optional<SharedSocket> socket, ApiRequest request, boolean inLists) {
+      this.socket = socket;
+      this.inSwarm = request.upstreams().swarm().isPresent();
       this.known = known;
       this.lookup = known.lookup(request.upstreams());
       this.objects = new JsonObjects(inLists);
@@ -69,8 +82,13 @@ public record ShownContainers(KnownNetworks known, boolean inLists) implements H
       return done.thenApply(all -> shown.toByteArray());
     }
 
-    private CompletableFuture<byte[]> shown(byte[] json) {
-      Map<String, @Nullable Object> container = JsonTree.parse(json);
+    private CompletableFuture<byte[]> shown(byte[] sent) {
+      Map<String, @Nullable Object> container = JsonTree.parse(sent);
+      boolean hasLinks = socket.isPresent() && ShownSocket.show(container, socket.get());
+      byte[] json = hasLinks ? EngineJson.api().toJsonBytes(container) : sent;
+      if (!inSwarm) {
+        return completedFuture(json);
+      }
       Optional<List<SwarmNetwork>> ofTask = known.ofTask(task(container));
       Map<String, SwarmNetwork> found = new TreeMap<>();
       CompletableFuture<?> done = completedFuture(found);

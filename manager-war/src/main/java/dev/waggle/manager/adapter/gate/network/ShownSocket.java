@@ -1,0 +1,61 @@
+package dev.waggle.manager.adapter.gate.network;
+
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.node.SharedSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows a container's links to the node's socket as the mounts that its user asked for. A tool
+ * looks for them in its own container, and passes their source on; that is then replaced again.
+ */
+final class ShownSocket {
+  private ShownSocket() {}
+
+  /** Changes an inspected or listed container, and returns whether it has links. */
+  static boolean show(Map<String, @Nullable Object> container, SharedSocket socket) {
+    String label =
+        JsonTree.text(container, "Labels", SharedSocket.LABEL)
+            + JsonTree.text(container, "Config", "Labels", SharedSocket.LABEL);
+    if (label.isEmpty()) {
+      return false;
+    }
+    List<String> links = List.of(label.split(","));
+    Map<String, Object> asked = Map.of("Type", "bind", "Source", socket.engine().toString());
+    Map<String, @Nullable Object> host = JsonTree.object(container.get("HostConfig"));
+    if (replace(host, "Target", links, asked)) {
+      container.put("HostConfig", host);
+    }
+    Map<String, Object> mounted = new TreeMap<>(asked);
+    mounted.putAll(Map.of("Mode", "", "RW", true, "Propagation", "rprivate"));
+    return replace(container, "Destination", links, mounted);
+  }
+
+  /**
+   * @param place the field that tells where the container has a mount
+   */
+  private static boolean replace(
+      Map<String, @Nullable Object> owner,
+      String place,
+      List<String> links,
+      Map<String, Object> fields) {
+    List<@Nullable Object> mounts = new ArrayList<>(JsonTree.list(owner.get("Mounts")));
+    // An image can bring the label. A task of another node may have another data directory.
+    if (!mounts.removeIf(
+        mount ->
+            JsonTree.text(mount, place).equals(SharedSocket.INSIDE)
+                && JsonTree.text(mount, "Source").endsWith("/" + SharedSocket.DIRECTORY))) {
+      return false;
+    }
+    for (String link : links) {
+      Map<String, Object> mount = new TreeMap<>(fields);
+      mount.put(place, link);
+      mounts.add(mount);
+    }
+    owner.put("Mounts", mounts);
+    return true;
+  }
+}
