@@ -3,6 +3,7 @@ package dev.waggle.node;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class EnginePlugins {
   /** A user chooses the name, and it becomes part of a request to the engine. */
   private static final Pattern NAME = Pattern.compile("(?!.*/[./])\\w[\\w.:/@-]{0,511}");
 
+  private final Path engineSocket;
   private final LocalHttp engine;
   private final Path sockets;
 
@@ -48,7 +50,11 @@ public final class EnginePlugins {
   /**
    * @param types such as {@code docker.secretprovider/1.0}
    */
-  public record PluginApi(String socket, List<String> types) {}
+  public record PluginApi(String socket, List<String> types) {
+    boolean provides(String capability) {
+      return types.stream().anyMatch(type -> type.startsWith("docker." + capability + "/"));
+    }
+  }
 
   public EnginePlugins(Path engineSocket) {
     this(engineSocket, SOCKETS);
@@ -60,6 +66,7 @@ public final class EnginePlugins {
   public EnginePlugins(Path engineSocket, Path sockets) {
     this.engine = new LocalHttp(engineSocket);
     this.sockets = sockets;
+    this.engineSocket = engineSocket;
   }
 
   /**
@@ -76,7 +83,7 @@ public final class EnginePlugins {
       throw new UnusableException("plugin " + name + " found but disabled");
     }
     PluginApi api = plugin.config().api();
-    if (api.types().stream().noneMatch(type -> type.startsWith("docker." + capability + "/"))) {
+    if (!api.provides(capability)) {
       throw new UnusableException("plugin does not provide \"" + capability + "\" capability");
     }
     return Path.of(sockets.toString(), plugin.id(), api.socket());
@@ -86,6 +93,13 @@ public final class EnginePlugins {
   public boolean noneRuns() {
     String[] entries = sockets.toFile().list();
     return entries != null && entries.length == 0;
+  }
+
+  /** Those of {@link SwarmlessPlugins}. The engine is asked only if this node sees a plugin. */
+  public List<String> warnings() {
+    return Files.isReadable(sockets) && !noneRuns()
+        ? SwarmlessPlugins.warnings(engineSocket)
+        : List.of();
   }
 
   private InstalledPlugin inspect(String name) throws IOException {

@@ -27,6 +27,7 @@ import dev.waggle.node.AgentSocket.Condition;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -200,7 +201,7 @@ final class AgentLoop
     swarm.report(tasks);
     Map<TaskId, LocalTask> all = tasks.tasks();
     ports.meter().measure(all.values(), swarm::measured);
-    images.step(all, engine.facts().flatMap(EngineFacts::dataRoot));
+    images.step(all, engineDirectories().stream().findFirst());
     volumes.step(all, swarm.hasSession(), engine.trouble().isEmpty());
     boolean well = show();
     requireEngineOfStranger();
@@ -336,10 +337,14 @@ final class AgentLoop
     return swarm.hasSession() && notReady.isEmpty() && !faults.engineAway();
   }
 
+  private List<Path> engineDirectories() {
+    return engine.facts().map(EngineFacts::directories).orElse(List.of());
+  }
+
   private Optional<String> remarks() {
     return Stream.of(
             epochs.remark().stream(), // first: the leader reads it, and cuts a long text
-            disks.warnings(engine.facts().flatMap(EngineFacts::dataRoot), nowMillis()).stream(),
+            disks.warnings(engineDirectories(), nowMillis()).stream(),
             images.sweeper().warning().stream(),
             volumes.warning().stream(),
             remark.filter(said -> nowMillis() < remarkUntilMillis).stream())

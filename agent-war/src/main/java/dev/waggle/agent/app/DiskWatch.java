@@ -5,14 +5,17 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Warns before the disk of the data directory, or that of the engine's images, is full. A warning
- * has no current figure, so it stays the same while the disk fills. Confined to the loop's thread.
+ * Warns before the disk of the data directory, or one of the engine's, is full. A warning has no
+ * current figure, so it stays the same while the disk fills. Confined to the loop's thread.
  */
 final class DiskWatch {
   private static final Logger LOG = System.getLogger(DiskWatch.class.getName());
@@ -41,38 +44,29 @@ final class DiskWatch {
   }
 
   /** For the node's status. */
-  List<String> warnings(Optional<Path> engineRoot, long nowMillis) {
+  List<String> warnings(List<Path> ofEngine, long nowMillis) {
     if (nowMillis >= checkAtMillis) {
       checkAtMillis = nowMillis + EVERY_MILLIS;
-      warnings = check(engineRoot);
+      warnings = check(ofEngine);
     }
     return warnings;
   }
 
-  private List<String> check(Optional<Path> engineRoot) {
+  private List<String> check(List<Path> ofEngine) {
     List<String> found = new ArrayList<>();
-    Optional<Space> own = measure.apply(data);
-    own.flatMap(space -> warning(data, space)).ifPresent(found::add);
-    engineRoot
-        .flatMap(
-            root ->
-                measure
-                    .apply(root)
-                    .filter(space -> found.isEmpty() || !isSameDisk(space, own))
-                    .flatMap(space -> warning(root, space)))
-        .ifPresent(
-            warning -> {
-              found.add(warning);
-              // The manager WAR, which every node has, logs the data directory's warning.
-              if (!warnings.contains(warning)) {
-                LOG.log(Level.WARNING, "{0}", warning);
-              }
-            });
+    Set<Long> sizes = new HashSet<>(); // tell the disks apart
+    for (Path directory : Stream.concat(Stream.of(data), ofEngine.stream()).toList()) {
+      Optional<Space> space = measure.apply(directory);
+      Optional<String> warning = space.flatMap(it -> warning(directory, it));
+      if (warning.isPresent() && sizes.add(space.orElseThrow().size())) {
+        found.add(warning.get());
+        // The manager WAR, which every node has, logs the data directory's warning.
+        if (!directory.equals(data) && !warnings.contains(warning.get())) {
+          LOG.log(Level.WARNING, "{0}", warning.get());
+        }
+      }
+    }
     return List.copyOf(found);
-  }
-
-  private static boolean isSameDisk(Space one, Optional<Space> other) {
-    return other.filter(space -> space.size() == one.size()).isPresent();
   }
 
   private static Optional<String> warning(Path directory, Space space) {

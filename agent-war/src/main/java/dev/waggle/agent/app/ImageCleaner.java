@@ -37,11 +37,11 @@ final class ImageCleaner {
     return sweeper;
   }
 
-  void step(Map<TaskId, LocalTask> tasks, Optional<Path> engineRoot) {
+  void step(Map<TaskId, LocalTask> tasks, Optional<Path> imageDirectory) {
     long now = clock.getAsLong();
     if (now >= measureAtMillis) {
       measureAtMillis = now + MEASURE_MILLIS;
-      sweeper.diskIsAt(engineRoot.map(DiskSpace::percentUsed).orElse(0));
+      sweeper.diskIsAt(imageDirectory.map(DiskSpace::percentUsed).orElse(0));
     }
     store.takePulls().forEach(pull -> sweeper.pulled(pull, now));
     sweeper.next(tasks, now).ifPresent(removal -> worker.execute(() -> remove(removal)));

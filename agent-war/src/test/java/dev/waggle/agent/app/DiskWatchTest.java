@@ -16,6 +16,7 @@ class DiskWatchTest {
   private static final long MB = 1_000_000;
   private static final Path DATA = Path.of("/data");
   private static final Path ENGINE = Path.of("/engine");
+  private static final Path IMAGES = Path.of("/containerd");
 
   private final Map<Path, Space> disks = new HashMap<>();
   private final DiskWatch watch = new DiskWatch(DATA, path -> Optional.ofNullable(disks.get(path)));
@@ -24,7 +25,7 @@ class DiskWatchTest {
   private List<String> with(Path directory, long freeMb, long sizeMb) {
     disks.put(directory, new Space(freeMb * MB, sizeMb * MB));
     millis += 60_000;
-    return watch.warnings(Optional.of(ENGINE), millis);
+    return watch.warnings(List.of(IMAGES, ENGINE), millis);
   }
 
   @Test
@@ -69,5 +70,11 @@ class DiskWatchTest {
   @Test
   void a_directory_that_is_not_there_is_not_full() {
     assertThat(DiskWatch.measure(Path.of("/no/such/directory"))).isEmpty();
+  }
+
+  @Test
+  void the_images_may_have_a_disk_of_their_own() {
+    with(ENGINE, 5_000, 80_000);
+    assertThat(with(IMAGES, 0, 20_000)).singleElement().asString().contains("/containerd is full");
   }
 }

@@ -58,7 +58,7 @@ final class WillingEngine implements Engine {
         List.of(),
         new EngineDescription(Optional.of("1"), Optional.empty(), Optional.empty()),
         false,
-        Optional.empty());
+        List.of());
   }
 
   @Override

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param genericResources of kinds that the operator made up
  * @param description version, labels, and plugins by type and name
  * @param liveRestore whether its containers outlast its restart
- * @param dataRoot where it keeps images and containers, on its host
+ * @param directories where it keeps its data, on its host; the first has its images
  */
 public record EngineFacts(
     String hostname,
@@ -29,9 +29,10 @@ public record EngineFacts(
     List<GenericResource> genericResources,
     EngineDescription description,
     boolean liveRestore,
-    Optional<Path> dataRoot) {
+    List<Path> directories) {
   public EngineFacts {
     genericResources = Copies.of(genericResources);
+    directories = Copies.of(directories);
   }
 
   /** The same with one more plugin, in the order of type and name. */
@@ -47,6 +48,6 @@ public record EngineFacts(
         genericResources,
         new EngineDescription(description.engineVersion(), description.labels(), Optional.of(all)),
         liveRestore,
-        dataRoot);
+        directories);
   }
 }

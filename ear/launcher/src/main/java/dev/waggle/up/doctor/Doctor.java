@@ -54,6 +54,9 @@ public final class Doctor {
     }
     findings.addAll(new OwnPorts(machine, options, swarm).check(node.runs()));
     findings.add(Disk.check(data));
+    if (options.usesEngine()) {
+      findings.addAll(EngineContents.check(machine, options.engine()));
+    }
     swarm.damage().map(why -> unreadable(data, why)).ifPresent(findings::add);
     findings.addAll(node.check(swarm));
     Reachability others =

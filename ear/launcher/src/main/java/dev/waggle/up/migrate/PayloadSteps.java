@@ -7,6 +7,7 @@ import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import dev.waggle.model.validation.Violation;
+import dev.waggle.node.SwarmlessPlugins;
 import dev.waggle.up.migrate.Step.Action;
 import dev.waggle.up.migrate.Step.Kind;
 import dev.waggle.up.migrate.Step.Write;
@@ -56,7 +57,8 @@ final class PayloadSteps {
       return Step.of(Kind.SECRET, name, Action.CREATE, "")
           .noting(
               List.of(
-                  "Every manager needs the plugin " + Text.quoted(spec.driverName().get()) + "."))
+                  "Every manager needs the plugin " + Text.quoted(spec.driverName().get()) + ".",
+                  "If it mounts docker.sock, " + SwarmlessPlugins.REMEDY + "."))
           .writing(Write.post("/secrets/create", spec));
     }
     StringBuilder line = new StringBuilder("  docker secret create");

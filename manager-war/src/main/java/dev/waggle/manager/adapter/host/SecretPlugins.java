@@ -16,6 +16,7 @@ import dev.waggle.node.LocalHttpExchange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -44,6 +45,11 @@ public record SecretPlugins(
       throw new RejectedException(
           new Rejection.ByStore(Rejection.StoreCode.UNKNOWN, String.valueOf(e.getMessage())));
     }
+  }
+
+  @Override
+  public List<String> warnings() {
+    return plugins.map(EnginePlugins::warnings).orElse(List.of());
   }
 
   private Path socket(String driver) throws IOException {

@@ -13,6 +13,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,13 +31,26 @@ public abstract class PayloadResource {
   /** Throws if that driver cannot be used. Only secrets have one. */
   void requireDriver(String driver) {}
 
+  List<String> driverWarnings() {
+    return List.of();
+  }
+
   @POST
   @Path("create")
   public Response create(@Context HttpServletRequest request, byte[] body) {
     Sent sent = ApiVersionFilter.sent(request, body, Optional.empty());
-    Object id = proposals.submit(write.create(sent, this::requireDriver));
+    List<String> warnings = new ArrayList<>();
+    Object id =
+        proposals.submit(
+            write.create(
+                sent,
+                driver -> {
+                  requireDriver(driver);
+                  warnings.addAll(driverWarnings());
+                }));
+    warnings.addAll(write.warnings(body));
     return ObjectWarnings.added(
-        Response.status(201).entity(Map.of("ID", id.toString())).build(), write.warnings(body));
+        Response.status(201).entity(Map.of("ID", id.toString())).build(), warnings);
   }
 
   @POST

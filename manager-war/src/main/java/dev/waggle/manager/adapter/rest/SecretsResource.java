@@ -32,6 +32,11 @@ public class SecretsResource extends PayloadResource {
     engine.secretDrivers().require(driver);
   }
 
+  @Override
+  List<String> driverWarnings() {
+    return engine.secretDrivers().warnings();
+  }
+
   @GET
   public List<Secret> list(@QueryParam("filters") @DefaultValue("") String filters) {
     return SecretList.of(proposals.read(), FilterParameter.parse(filters)).orThrow();

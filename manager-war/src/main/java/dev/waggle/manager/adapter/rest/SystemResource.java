@@ -140,8 +140,10 @@ public class SystemResource {
     info.put("ExperimentalBuild", false);
     Map<String, @Nullable Object> section = swarm.describe();
     info.put("Swarm", section);
+    List<String> ofDrivers =
+        engine.secretDrivers().warnings().stream().map("WARNING: "::concat).toList();
     List<Object> warnings =
-        Stream.of(info.get("Warnings"), section.get("Warnings"))
+        Stream.of(info.get("Warnings"), section.get("Warnings"), ofDrivers)
             .flatMap(some -> some instanceof List<?> all ? all.stream() : Stream.empty())
             .<Object>map(warning -> warning)
             .toList();

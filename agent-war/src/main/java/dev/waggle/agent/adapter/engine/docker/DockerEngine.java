@@ -37,6 +37,7 @@ import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Network;
+import dev.waggle.node.ContainerdRoot;
 import dev.waggle.node.SharedSocket;
 import java.io.IOException;
 import java.net.URI;
@@ -64,6 +65,7 @@ public final class DockerEngine
   private final EngineClients clients;
   private final DockerHttpClient quick;
   private final EngineQuestions questions;
+  private final ContainerdRoot containerd = new ContainerdRoot(Path.of("/"));
 
   /** Its many connections break when the engine restarts: no call for a task must get one. */
   private final DockerHttpClient measuring;
@@ -204,7 +206,7 @@ public final class DockerEngine
   public EngineFacts describe() {
     JsonNode info = questions.info();
     described = Optional.of(info);
-    return EngineAnswers.facts(info);
+    return EngineAnswers.facts(info, containerd);
   }
 
   @Override

@@ -20,6 +20,7 @@ import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.Resources;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.node.ContainerdRoot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The translation of the engine's responses into the agent's types. */
 final class EngineAnswers {
@@ -121,7 +123,7 @@ final class EngineAnswers {
     };
   }
 
-  static EngineFacts facts(JsonNode info) {
+  static EngineFacts facts(JsonNode info, ContainerdRoot containerd) {
     return new EngineFacts(
         text(info, "Name").orElseGet(HostFacts::hostname),
         new Platform(text(info, "Architecture"), text(info, "OSType"), Extra.NONE),
@@ -133,7 +135,16 @@ final class EngineAnswers {
             labels(info.path("Labels")),
             Optional.of(plugins(info.path("Plugins")))),
         info.path("LiveRestoreEnabled").asBoolean(),
-        dataRoot(info));
+        directories(info, containerd));
+  }
+
+  /** See {@link EngineFacts#directories}. */
+  static List<Path> directories(JsonNode info, ContainerdRoot containerd) {
+    Optional<Path> images =
+        info.path("DriverStatus").toString().contains(ContainerdRoot.DRIVER_TYPE)
+            ? containerd.find(text(info.path("Containerd"), "Address"))
+            : Optional.empty();
+    return Stream.concat(images.stream(), dataRoot(info).stream()).toList();
   }
 
   static Optional<Path> dataRoot(JsonNode info) {

@@ -9,7 +9,11 @@ import dev.waggle.agent.core.usage.Gauges;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.usage.DiskUse;
+import dev.waggle.node.ContainerdRoot;
 import java.net.URI;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -22,6 +26,7 @@ final class EngineGauges implements Gauges {
   private final boolean bySocket;
   private final HostGauges host;
   private final Cgroups cgroups;
+  private final ContainerdRoot containerd;
 
   /**
    * @param info the engine's last answer to {@code /info}
@@ -33,6 +38,7 @@ final class EngineGauges implements Gauges {
     this.bySocket = "unix".equals(address.getScheme());
     this.host = host;
     this.cgroups = new Cgroups(host);
+    this.containerd = new ContainerdRoot(host.root());
   }
 
   @Override
@@ -76,21 +82,29 @@ final class EngineGauges implements Gauges {
   public Optional<DiskUse> disk() {
     return info.get()
         .filter(this::isHere)
-        .flatMap(told -> dataRoot(told).or(this::diskOfOwnContainer));
+        .flatMap(told -> ofDirectories(told).or(this::diskOfOwnContainer));
   }
 
   /** Under WSL Docker Desktop has our kernel, but other files. */
-  private static Optional<DiskUse> dataRoot(JsonNode told) {
+  private Optional<DiskUse> ofDirectories(JsonNode told) {
     return told.path("OperatingSystem").asText("").startsWith("Docker Desktop")
         ? Optional.empty()
-        : EngineAnswers.dataRoot(told).flatMap(HostGauges::diskOf);
+        : fullest(EngineAnswers.directories(told, containerd));
   }
 
-  /** A container does not see the engine's directory, but has this file from there. */
+  private static Optional<DiskUse> fullest(List<Path> places) {
+    return places.stream()
+        .flatMap(place -> HostGauges.diskOf(place).stream())
+        .max(Comparator.comparingDouble(disk -> (double) disk.usedBytes() / disk.totalBytes()));
+  }
+
+  /**
+   * A container does not see the engine's directories, but has its root and this file from them.
+   */
   private Optional<DiskUse> diskOfOwnContainer() {
     return host.ownContainer()
         .flatMap(questions::container)
-        .flatMap(any -> HostGauges.diskOf(host.root().resolve("etc/hostname")));
+        .flatMap(any -> fullest(List.of(host.root(), host.root().resolve("etc/hostname"))));
   }
 
   /** A socket may lead into a virtual machine, and TCP to a twin of this one. */

@@ -122,7 +122,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
             Optional.empty(),
             Optional.of(List.of(new PluginDescription("Network", ProcessRules.HOST)))),
         true,
-        Optional.empty());
+        List.of());
   }
 
   @Override

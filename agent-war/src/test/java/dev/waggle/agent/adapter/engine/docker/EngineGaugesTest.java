@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,6 +144,20 @@ class EngineGaugesTest {
     info.put("MemTotal", 51_200);
     assertThat(gauges(SOCKET).machine()).isEmpty();
     assertThat(gauges(SOCKET).disk()).isEmpty();
+  }
+
+  @Test
+  void the_containerd_store_is_measured_where_it_lies() throws IOException {
+    info.put("DockerRootDir", root.resolve("unseen").toString());
+    write("run/containerd/containerd.sock", "");
+    write("proc/7/comm", "containerd");
+    write("proc/7/status", "\nUid:\t0\t0");
+    write("etc/containerd/config.toml", "root = '" + root + "'");
+    assertThat(gauges(SOCKET).disk()).isEmpty();
+
+    info.put("DriverStatus", List.of(List.of("driver-type", "io.containerd.snapshotter.v1")));
+
+    assertThat(gauges(SOCKET).disk()).isPresent();
   }
 
   @Test
