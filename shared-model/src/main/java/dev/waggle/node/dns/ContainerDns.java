@@ -1,6 +1,7 @@
 package dev.waggle.node.dns;
 
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.ServerPair;
 import dev.waggle.model.net.Subnet;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +40,9 @@ public record ContainerDns(
             .map(Overlay::gateway)
             .toList();
     List<String> servers = new ArrayList<>(gateways.subList(0, 1));
-    asked.servers().stream().filter(one -> !gateways.contains(one)).forEach(servers::add);
+    ServerPair.withoutRelay(asked.servers()).stream()
+        .filter(one -> !gateways.contains(one))
+        .forEach(servers::add);
     if (servers.size() == 1 && !overlays.stream().allMatch(Overlay::internal)) {
       List<String> ofEngine = machine.engine().servers();
       servers.addAll(ofEngine.isEmpty() ? ofHost(machine, overlays, otherNetworks) : ofEngine);
@@ -57,6 +60,20 @@ public record ContainerDns(
         servers,
         others.isEmpty() ? List.of("attempts:2") : others,
         asTheEngines ? Optional.empty() : Optional.of(text(whole)));
+  }
+
+  /**
+   * The servers with the relay of a {@link ServerPair}, if the host can query that pair. Only for a
+   * container whose default route leads through the host.
+   */
+  public List<String> relayedServers(List<Overlay> overlays) {
+    List<String> all = new ArrayList<>(servers);
+    ServerPair.of(servers.subList(1, servers.size()))
+        .filter(pair -> !overlays.stream().allMatch(Overlay::internal))
+        .filter(pair -> isReachable(pair.second(), overlays))
+        .filter(pair -> isReachable(pair.third(), overlays) || pair.third().indexOf(':') > 0)
+        .ifPresent(pair -> all.add(MOST_SERVERS - 1, pair.relay()));
+    return all;
   }
 
   /** A relay stands in for each server that only the host can reach, and for the third. */

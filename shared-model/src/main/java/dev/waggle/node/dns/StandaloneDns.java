@@ -16,6 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link ContainerDns} of a standalone container, written into the request to create it. */
 public final class StandaloneDns {
+  /** The label of such a container. Its value is a JSON object. */
+  public static final String LABEL = "dev.waggle.dns";
+
+  /** In it, the nameservers that the engine got. A committed image inherits only the label. */
+  public static final String FILLED = "Filled";
+
   private static final String TARGET = "/etc/resolv.conf";
 
   private StandaloneDns() {}
@@ -24,16 +30,21 @@ public final class StandaloneDns {
    * Changes {@code Dns}, {@code DnsOptions} and {@code Binds}. Reads a few small files.
    *
    * @param overlays not empty
+   * @param onlyBridges whether its other networks are bridges, which lead to the host's relays
    * @param data the node's data directory
    */
   public static void fill(
-      Map<String, @Nullable Object> hostConfig, List<Overlay> overlays, Path data) {
-    fill(hostConfig, overlays, data, HostDns.read(new EngineDns().read().resolver()));
+      Map<String, @Nullable Object> hostConfig,
+      List<Overlay> overlays,
+      boolean onlyBridges,
+      Path data) {
+    fill(hostConfig, overlays, onlyBridges, data, HostDns.read(new EngineDns().read().resolver()));
   }
 
   static void fill(
       Map<String, @Nullable Object> hostConfig,
       List<Overlay> overlays,
+      boolean onlyBridges,
       Path data,
       HostDns machine) {
     boolean malformed =
@@ -48,7 +59,7 @@ public final class StandaloneDns {
             texts(hostConfig.get("DnsSearch")),
             texts(hostConfig.get("DnsOptions")));
     ContainerDns dns = ContainerDns.of(asked, machine, overlays, true);
-    hostConfig.put("Dns", dns.servers());
+    hostConfig.put("Dns", onlyBridges ? dns.relayedServers(overlays) : dns.servers());
     if (!dns.options().equals(asked.options())) {
       hostConfig.put("DnsOptions", dns.options());
     }

@@ -66,6 +66,21 @@ class ContainerDnsTest {
   }
 
   @Test
+  void a_relay_stands_for_the_second_and_third_server_if_the_host_reaches_them() {
+    ResolvConf three = servers("192.0.2.5", "192.0.2.6", "192.0.2.7");
+    List<String> relayed = of(three, host(NONE), APP).relayedServers(List.of(APP));
+
+    assertThat(relayed)
+        .containsExactly(GATEWAY, "192.0.2.5", "169.254.193.82", "192.0.2.6", "192.0.2.7")
+        .isEqualTo(of(NONE, new HostDns(three, NONE, List.of()), APP).relayedServers(List.of(APP)));
+    assertThat(of(three, host(NONE), VAULT).relayedServers(List.of(VAULT))).hasSize(4);
+    assertThat(
+            of(servers("192.0.2.5", "10.0.1.53", "192.0.2.7"), host(NONE), APP)
+                .relayedServers(List.of(APP)))
+        .hasSize(4);
+  }
+
+  @Test
   void the_engine_never_hears_of_ndots() {
     ContainerDns zero = of(NONE, host(ResolvConf.parse("options ndots:0")), APP);
     ContainerDns five =
@@ -87,10 +102,10 @@ class ContainerDnsTest {
     Map<String, Object> config = new HashMap<>(Map.of("Binds", List.of("a:/b")));
     HostDns host = host(ResolvConf.parse("nameserver 192.0.2.5\noptions ndots:2"));
 
-    StandaloneDns.fill(config, List.of(APP), data, host);
+    StandaloneDns.fill(config, List.of(APP), true, data, host);
     Map<String, Object> recreated = new HashMap<>(config);
     recreated.remove("DnsOptions");
-    StandaloneDns.fill(recreated, List.of(APP), data, host);
+    StandaloneDns.fill(recreated, List.of(APP), true, data, host);
 
     assertThat(config).containsEntry("Dns", List.of(GATEWAY, "192.0.2.5")).isEqualTo(recreated);
     String bind = String.valueOf(((List<?>) config.get("Binds")).get(1));
@@ -102,13 +117,13 @@ class ContainerDnsTest {
   void a_directory_in_the_place_of_that_file_is_replaced(@TempDir Path data) throws IOException {
     Map<String, Object> config = new HashMap<>();
     HostDns host = host(ResolvConf.parse("options ndots:2"));
-    StandaloneDns.fill(config, List.of(APP), data, host);
+    StandaloneDns.fill(config, List.of(APP), true, data, host);
     String bind = String.valueOf(((List<?>) config.get("Binds")).get(0));
     Path file = Path.of(bind.replace(":/etc/resolv.conf:ro,z", ""));
     Files.delete(file);
     Files.createDirectory(file);
 
-    StandaloneDns.fill(new HashMap<>(), List.of(APP), data, host);
+    StandaloneDns.fill(new HashMap<>(), List.of(APP), true, data, host);
 
     assertThat(Files.readString(file)).contains("ndots:2");
   }
@@ -117,7 +132,7 @@ class ContainerDnsTest {
   void a_malformed_request_is_left_to_the_engine(@TempDir Path data) {
     Map<String, Object> config = new HashMap<>(Map.of("Dns", 5));
 
-    StandaloneDns.fill(config, List.of(APP), data, host(NONE));
+    StandaloneDns.fill(config, List.of(APP), true, data, host(NONE));
 
     assertThat(config).isEqualTo(Map.of("Dns", 5));
   }

@@ -5,11 +5,13 @@ import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.Bridges.Kept;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.DnsClients;
+import dev.waggle.agent.core.network.PinnedName;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -124,6 +126,10 @@ final class BridgeOrders {
     } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
       LOG.log(Level.DEBUG, "the engine has not answered in time", e);
     }
+  }
+
+  void pinNames(Map<TaskId, List<PinnedName>> pins) {
+    bridges.pinNames(pins);
   }
 
   Optional<DnsClients> dnsClients() {

@@ -77,6 +77,10 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
       // As Docker: else the fastest is asked, which may not know private names. With this option
       // the last server's refusal does not reach a client without EDNS.
       options.add("--strict-order");
+      if (canRefuse) {
+        // Else only a client's retry reaches the next server, and the engine gives up after 4 s.
+        options.add("--fast-dns-retry=2000");
+      }
     }
     return options;
   }

@@ -70,6 +70,7 @@ final class NameService {
     }
     Map<String, NameView> relays = new LinkedHashMap<>();
     views.relays().forEach(relay -> relays.put(RELAYS.get(relays.size()), relay));
+    relays.putAll(views.pairs());
     Set<NameView> all = new LinkedHashSet<>();
     List.of(
             views.askers(),
@@ -104,6 +105,7 @@ final class NameService {
     owes = resolvers.tell(program.orElseThrow(), catalog, repair);
     troubles.addAll(detours.install(answered, repair));
     planned.ifPresent(this::catchFirstLookups);
+    planned.ifPresent(views -> engine.pinNames(views.pins(detours.inEffect())));
     return List.copyOf(troubles);
   }
 

@@ -4,7 +4,9 @@ import dev.waggle.agent.core.mesh.NameRules;
 import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.Devices;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -28,7 +30,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
       "add table ip waggle_lookups\ndelete table ip waggle_lookups\n";
 
   /** Each name costs a rule. */
-  static final int MOST_NAMES = 1_000;
+  private static final int MOST_NAMES = 1_000;
 
   /** The headers of UDP and DNS come before the name. */
   private static final int NAME_OFFSET = 8 + 12;
@@ -42,10 +44,31 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
   }
 
   /**
+   * @param resolvers the ports of those that run
+   */
+  static FirstLookups of(
+      Collection<NameView> views,
+      List<String> senders,
+      Catalog catalog,
+      Map<NameView, Integer> resolvers) {
+    SortedMap<String, Integer> names = new TreeMap<>();
+    for (NameView view : views) {
+      Integer port = resolvers.get(view);
+      if (port != null) {
+        catalog.zone(view).names().stream()
+            .filter(FirstLookups::takes)
+            .takeWhile(name -> names.size() < MOST_NAMES)
+            .forEach(name -> names.putIfAbsent(name, port));
+      }
+    }
+    return new FirstLookups(names, new TreeSet<>(senders));
+  }
+
+  /**
    * Whether the rules may have the name. A domain may be an alias too, and the host must go on
    * finding it outside. Nobody asks for a container's id first.
    */
-  static boolean takes(String name) {
+  private static boolean takes(String name) {
     return name.matches("(tasks\\.)?[a-z0-9_-]{1,63}") && !name.matches("[0-9a-f]{12}");
   }
 

@@ -1,6 +1,7 @@
 package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.names.NetworkNames.Claim;
+import dev.waggle.agent.core.network.PinnedName;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
@@ -14,12 +15,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The names that the engine would answer wrongly. It knows neither stacks nor other machines, and
  * answers first for the host name or alias of any container on a shared network, even on ingress.
  */
 final class HiddenNames {
+  private static final int MAX_PINS_OF_A_NAME = 16;
+
   private final Set<NetworkId> ingress;
   private final Map<String, List<MemberRow>> holders = new TreeMap<>();
 
@@ -30,7 +34,8 @@ final class HiddenNames {
    *
    * @param stranger whether the zone's answer has nothing to do with the container
    */
-  private record Contest(String name, MemberRow holder, boolean stranger, boolean ownStack) {}
+  private record Contest(
+      String name, MemberRow holder, boolean stranger, boolean ownStack, boolean hidesService) {}
 
   HiddenNames(List<NetworkRow> networks, List<MemberRow> own) {
     ingress =
@@ -51,22 +56,48 @@ final class HiddenNames {
 
   /** What to tell the operator, if a container on these networks would find a stranger. */
   Optional<String> wrong(Set<NetworkId> networks, Zone zone) {
-    return contests.computeIfAbsent(zone, this::contests).stream()
-        .filter(contest -> contest.stranger() && !shared(contest, networks).isEmpty())
+    return contests(networks, zone)
+        .filter(Contest::stranger)
         .filter(contest -> contest.ownStack() || ingress.containsAll(shared(contest, networks)))
         .findFirst()
         .map(
             contest ->
-                "container %s has the name \"%s\", which tasks on this node also use for another service. Their first lookups may find the wrong one: give it another hostname or alias"
+                "container %s has the name \"%s\", which tasks on this node also use for another service. A program that ignores /etc/hosts may find the wrong one at its start: give it another hostname or alias"
                     .formatted(
                         contest.holder().names().stream().findFirst().orElse(contest.holder().id()),
                         contest.name()));
   }
 
-  /** Whether a container on these networks would miss some addresses of a name. */
-  boolean isIncomplete(Set<NetworkId> networks, Zone zone) {
+  /**
+   * Whether a container on these networks would miss some addresses of a name, or a service.
+   * Standalone containers keep each other's names: they may be one Compose project.
+   */
+  boolean isIncomplete(Set<NetworkId> networks, Zone zone, boolean task) {
+    return contests(networks, zone)
+        .anyMatch(
+            contest ->
+                !contest.stranger()
+                    || (contest.hidesService()
+                        && (task || contest.holder().service().isPresent())));
+  }
+
+  /** The right addresses of the names under which such a container would find a stranger. */
+  List<PinnedName> pins(Set<NetworkId> networks, Zone zone) {
+    return contests(networks, zone)
+        .filter(Contest::stranger)
+        .map(Contest::name)
+        .distinct()
+        .flatMap(
+            name ->
+                zone.addresses(name).stream()
+                    .limit(MAX_PINS_OF_A_NAME)
+                    .map(ip -> new PinnedName(name, ip)))
+        .toList();
+  }
+
+  private Stream<Contest> contests(Set<NetworkId> networks, Zone zone) {
     return contests.computeIfAbsent(zone, this::contests).stream()
-        .anyMatch(contest -> !contest.stranger() && !shared(contest, networks).isEmpty());
+        .filter(contest -> !shared(contest, networks).isEmpty());
   }
 
   private List<Contest> contests(Zone zone) {
@@ -82,7 +113,12 @@ final class HiddenNames {
             String group = holder.service().map(ServiceId::value).orElse(holder.id());
             if (!winners.isEmpty() && (more || !groups.contains(group))) {
               found.add(
-                  new Contest(name, holder, !groups.contains(group), zone.isOwn(winners.get(0))));
+                  new Contest(
+                      name,
+                      holder,
+                      !groups.contains(group),
+                      zone.isOwn(winners.get(0)),
+                      winners.get(0).kind().compareTo(NetworkNames.Kind.ALIAS) <= 0));
             }
           }
         });

@@ -5,12 +5,15 @@ import dev.waggle.agent.core.mesh.NameRules.Asker;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
 import dev.waggle.agent.core.network.DnsClients.Place;
+import dev.waggle.agent.core.network.PinnedName;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.ServerPair;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -51,6 +52,8 @@ public final class Views {
   private final Map<Detour, NameView> detours = new LinkedHashMap<>();
   private final Map<String, Client> guests = new LinkedHashMap<>();
   private final Set<String> troubles = new TreeSet<>();
+  private final Map<String, NameView> pairs = new TreeMap<>();
+  private final Map<Client, List<PinnedName>> pins = new HashMap<>();
   private boolean missesTask;
 
   /**
@@ -122,21 +125,12 @@ public final class Views {
    * @param ports of the resolvers that run
    */
   public FirstLookups firstLookups(Set<String> ids, Map<NameView, Integer> ports) {
-    SortedMap<String, Integer> names = new TreeMap<>();
-    SortedSet<String> senders = new TreeSet<>();
-    starting(ids)
-        .forEach(
-            (guest, view) -> {
-              senders.addAll(addresses(guest).values());
-              Optional.ofNullable(ports.get(view))
-                  .ifPresent(
-                      port ->
-                          catalog.zone(view).names().stream()
-                              .filter(FirstLookups::takes)
-                              .takeWhile(name -> names.size() < FirstLookups.MOST_NAMES)
-                              .forEach(name -> names.putIfAbsent(name, port)));
-            });
-    return new FirstLookups(names, senders);
+    Map<Client, NameView> starting = starting(ids);
+    return FirstLookups.of(
+        starting.values(),
+        starting.keySet().stream().flatMap(guest -> addresses(guest).values().stream()).toList(),
+        catalog,
+        ports);
   }
 
   /** The views that pass queries on to the host's first nameserver, and to its others. */
@@ -148,6 +142,23 @@ public final class Views {
         : List.of(
             NameView.relay(all.subList(0, Math.min(1, all.size()))),
             NameView.relay(all.size() > 1 ? all.subList(1, all.size()) : all));
+  }
+
+  /** The relay of each {@link ServerPair}, by its address. */
+  public Map<String, NameView> pairs() {
+    return pairs;
+  }
+
+  /** The hidden names of the tasks that have none of these detours. */
+  public Map<TaskId, List<PinnedName>> pins(Set<Detour> inEffect) {
+    Set<Long> detoured = inEffect.stream().map(Detour::pid).collect(Collectors.toSet());
+    return pins.entrySet().stream()
+        .filter(
+            pin ->
+                pin.getKey().task()
+                    && !detoured.contains(pin.getKey().pid())
+                    && !pin.getValue().isEmpty())
+        .collect(Collectors.toMap(pin -> new TaskId(pin.getKey().id()), Map.Entry::getValue));
   }
 
   public Set<String> troubles() {
@@ -200,6 +211,8 @@ public final class Views {
     if (view.networks().isEmpty()) {
       return false;
     }
+    pair(client, named)
+        .ifPresent(pair -> pairs.put(pair.relay(), NameView.relay(usable(pair.servers()))));
     if (lacksGateway(client)) {
       if (detour(client, view).filter(host.detoured()::contains).isEmpty()) {
         // Until it has its detour: some engines send queries from the container's own address.
@@ -222,11 +235,19 @@ public final class Views {
         warning.isPresent()
             || (detours.size() < MOST_DETOURS
                 && !hasOnlyGateway(client)
-                && hidden.isIncomplete(on, catalog.zone(view)));
-    if (wanted) {
+                && hidden.isIncomplete(on, catalog.zone(view), client.task()));
+    if (wanted && refuses()) {
+      pins.put(client, hidden.pins(on, catalog.zone(view)));
       detour(client, view);
     }
     return wanted && refuses();
+  }
+
+  private Optional<ServerPair> pair(Client client, List<String> named) {
+    return client.task() && client.pid() == 0
+        ? host.engine()
+            .flatMap(engine -> ServerPair.of(named.isEmpty() ? engine.nameservers() : named))
+        : ServerPair.in(client.dns());
   }
 
   /** A task that does not run yet has only the servers of its spec here. */
@@ -271,7 +292,9 @@ public final class Views {
   /** A resolver that asked a gateway would ask the host's port 53. */
   private List<String> withoutGateways(Client client) {
     List<String> gateways = joined(client).stream().map(NetworkRow::gateway).toList();
-    return client.dns().stream().filter(server -> !gateways.contains(server)).toList();
+    return ServerPair.withoutRelay(client.dns()).stream()
+        .filter(server -> !gateways.contains(server))
+        .toList();
   }
 
   private NameView forwarding(NameView view, Client client, List<String> named) {

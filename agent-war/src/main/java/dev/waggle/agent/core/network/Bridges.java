@@ -1,7 +1,9 @@
 package dev.waggle.agent.core.network;
+import jakarta.ws.rs.HEAD;
 
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.TaskId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +67,12 @@ public interface Bridges {
   default Optional<DnsClients> dnsClients(Kept kept) {
     return Optional.empty();
   }
+
+  /**
+   * Gives these tasks those names, and takes all others away. It may come from another thread, and
+   * neither waits for the runtime nor throws.
+   */
+  default void pinNames(Map<TaskId, List<PinnedName>> pins) {}
 
   /** Whether the runtime has no firewall rules of its own, as an engine has. */
   boolean needsFirewallRules();

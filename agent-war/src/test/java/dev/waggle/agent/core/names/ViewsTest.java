@@ -10,10 +10,13 @@ import dev.waggle.agent.core.mesh.NameRules.Asker;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.DnsClients.Client;
 import dev.waggle.agent.core.network.DnsClients.Place;
+import dev.waggle.agent.core.network.PinnedName;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.ServerPair;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,6 +152,28 @@ class ViewsTest {
     assertThat(views(both, running).detours()).hasSize(1);
     assertThat(views(both, running).troubles()).isEmpty();
     assertThat(views(both, task("web2", FRONT.gateway())).detours()).isEmpty();
+  }
+
+  @Test
+  void a_hidden_name_is_pinned_from_before_the_start_until_the_detour() {
+    NetworkTable hiding = Shop.with(TABLE, "vpn1", row -> row.withNames(List.of("vpn1", "db")));
+    TaskId web = new TaskId(Shop.id("web2"));
+    Views running = views(hiding, task("web2", FRONT.gateway(), "192.0.2.2"));
+
+    assertThat(views(hiding).pins(Set.of()).get(web))
+        .containsExactly(new PinnedName("db", "10.200.1.3"));
+    assertThat(running.pins(Set.of())).containsKey(web);
+    assertThat(running.pins(running.detours().keySet())).doesNotContainKey(web);
+  }
+
+  @Test
+  void the_engines_third_server_has_its_relay_before_a_task_starts() {
+    DnsClients engine = new DnsClients(List.of("192.0.2.5", "192.0.2.6", "192.0.2.7"), List.of());
+    ServerPair pair = new ServerPair("192.0.2.6", "192.0.2.7");
+
+    assertThat(views(TABLE, Optional.of(engine), true, Set.of()).pairs())
+        .containsEntry(pair.relay(), NameView.relay(pair.servers()));
+    assertThat(views(TABLE).pairs()).isEmpty();
   }
 
   @Test

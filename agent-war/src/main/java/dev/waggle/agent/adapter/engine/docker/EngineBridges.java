@@ -5,11 +5,13 @@ import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges;
 import dev.waggle.agent.core.network.DnsClients;
 import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.core.network.PinnedName;
 import dev.waggle.agent.core.network.Site;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.OverlayLabels;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +37,8 @@ final class EngineBridges implements Bridges {
   private final NetworkWatch events;
   private final EngineAudit tasks;
   private final EngineDnsClients clients;
+  private final HostsPins pins;
+  private final FormerGateways formerGateways;
 
   /** When each of the swarm's networks may be removed, in nanoseconds, by the engine's ids. */
   private final Map<String, Long> removableAt = new HashMap<>();
@@ -56,6 +60,8 @@ final class EngineBridges implements Bridges {
     this.events = events;
     this.tasks = tasks;
     this.clients = clients;
+    this.pins = ofTasks.pins();
+    this.formerGateways = new FormerGateways(questions);
   }
 
   @Override
@@ -112,10 +118,16 @@ final class EngineBridges implements Bridges {
   @Override
   public Optional<DnsClients> dnsClients(Kept kept) {
     try {
+      formerGateways.close(!kept.names().isEmpty());
       return kept.names().isEmpty() ? Optional.empty() : Optional.of(clients.read(kept.names()));
     } catch (EngineFailure e) {
       throw new NetworkFailure(e.text(), e);
     }
+  }
+
+  @Override
+  public void pinNames(Map<TaskId, List<PinnedName>> wanted) {
+    pins.keep(wanted);
   }
 
   @Override

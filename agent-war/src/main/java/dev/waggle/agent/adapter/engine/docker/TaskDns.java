@@ -45,13 +45,14 @@ import java.util.stream.Stream;
  */
 final class TaskDns {
   private static final Logger LOG = System.getLogger(TaskDns.class.getName());
-  private static final String HOSTS = "hosts";
+  static final String HOSTS = "hosts";
   private static final String RESOLV_CONF = "resolv.conf";
   private static final int SHORT_ID = 12;
 
   private final EngineQuestions questions;
   private final Path directory;
   private final Supplier<Optional<JsonNode>> info;
+  private final HostsPins pins;
   private final EngineDns engine = new EngineDns();
 
   /**
@@ -62,6 +63,11 @@ final class TaskDns {
     this.info = info;
     this.questions = questions;
     this.directory = directory.toAbsolutePath();
+    this.pins = new HostsPins(this.directory);
+  }
+
+  HostsPins pins() {
+    return pins;
   }
 
   /**
@@ -100,14 +106,17 @@ final class TaskDns {
               HostDns.read(engine.read().resolver()),
               overlays,
               overlays.size() < attachments.size());
-      host.withDns(dns.servers());
+      boolean onlyBridges =
+          attachments.stream()
+              .allMatch(on -> TaskNetworks.driver(on.network()).matches("overlay|bridge"));
+      host.withDns(onlyBridges ? dns.relayedServers(overlays) : dns.servers());
       if (!dns.options().isEmpty()) {
         host.withDnsOptions(dns.options());
       }
       dns.resolvConf().ifPresent(text -> files.put(RESOLV_CONF, text));
     }
     // The engine also lists the address on ingress under the host name, and no peer reaches that.
-    if (overlays.stream().anyMatch(Overlay::ingress)
+    if ((overlays.stream().anyMatch(Overlay::ingress) || pins.has(task.id()))
         && attachments.stream().anyMatch(TaskDns::isOwnNetwork)) {
       files.put(HOSTS, "");
     }
@@ -139,7 +148,7 @@ final class TaskDns {
             spec(task).hosts().orElse(List.of()),
             this::hostGateways);
     try {
-      Files.writeString(file, text);
+      pins.write(task.id(), text);
     } catch (IOException e) {
       throw EngineFailure.temporary("writing " + file + ": " + e.getMessage(), e);
     }

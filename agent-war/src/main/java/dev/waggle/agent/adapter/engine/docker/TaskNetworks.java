@@ -140,6 +140,10 @@ final class TaskNetworks {
     dns.remove(task);
   }
 
+  HostsPins pins() {
+    return dns.pins();
+  }
+
   OnDemandNetworks onDemand() {
     return onDemand;
   }

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
+import dev.waggle.model.net.ServerPair;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.dns.HostDns;
+import dev.waggle.node.dns.StandaloneDns;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,13 +22,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AddedDns {
   /** On a standalone container, as JSON: the settings that its user gave, and the additions. */
-  public static final String LABEL = "dev.waggle.dns";
+  public static final String LABEL = StandaloneDns.LABEL;
 
   private static final List<String> SETTINGS = List.of("Dns", "DnsOptions");
   private static final String FILE = "File";
-
-  /** The nameservers that the engine got. A committed image passes the label on, but not these. */
-  private static final String FILLED = "Filled";
 
   private AddedDns() {}
 
@@ -46,7 +45,7 @@ public final class AddedDns {
     }
     Map<String, @Nullable Object> noted = new LinkedHashMap<>();
     SETTINGS.forEach(setting -> noted.put(setting, asked.get(setting)));
-    noted.put(FILLED, filled.get("Dns"));
+    noted.put(StandaloneDns.FILLED, filled.get("Dns"));
     JsonTree.list(filled.get("Binds")).stream()
         .filter(bind -> !JsonTree.list(asked.get("Binds")).contains(bind))
         .forEach(bind -> noted.put(FILE, source(bind)));
@@ -76,8 +75,11 @@ public final class AddedDns {
     if (noted.isEmpty()) {
       List<String> added = new ArrayList<>(gateways);
       added.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
+      ServerPair.in(JsonTree.list(host.get("Dns")).stream().map(String::valueOf).toList())
+          .ifPresent(pair -> added.add(pair.relay()));
       remove(host, "Dns", added::contains, true);
-    } else if (!gateways.isEmpty() || Objects.equals(noted.get(FILLED), host.get("Dns"))) {
+    } else if (!gateways.isEmpty()
+        || Objects.equals(noted.get(StandaloneDns.FILLED), host.get("Dns"))) {
       SETTINGS.forEach(setting -> host.replace(setting, noted.get(setting)));
     }
     Predicate<Object> isAdded =

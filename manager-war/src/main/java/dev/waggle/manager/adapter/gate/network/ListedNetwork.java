@@ -38,6 +38,10 @@ record ListedNetwork(Object json) {
     return JsonTree.text(json, "Name");
   }
 
+  boolean isBridge() {
+    return JsonTree.text(json, "Driver").equals("bridge");
+  }
+
   Instant created() {
     return OffsetDateTime.parse(JsonTree.text(json, "Created")).toInstant();
   }

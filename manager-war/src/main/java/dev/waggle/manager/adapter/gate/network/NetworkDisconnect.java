@@ -1,8 +1,12 @@
 package dev.waggle.manager.adapter.gate.network;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.manager.adapter.gate.http.JsonTree;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,7 +17,31 @@ public final class NetworkDisconnect implements Handler {
     NetworkSearch search = NetworkSearch.of(request);
     return search
         .find(request.name())
-        .thenApply(meant -> search.atStandIn(standIn(meant), "/disconnect", request.body()));
+        .thenApply(meant -> search.atStandIn(standIn(meant), "/disconnect", request.body()))
+        .thenCompose(
+            hop ->
+                hop instanceof NextHop.Rewritten sent
+                    ? disconnect(request, sent)
+                    : completedFuture(hop));
+  }
+
+  private static CompletableFuture<NextHop> disconnect(ApiRequest request, NextHop.Rewritten sent) {
+    String container = JsonTree.text(JsonTree.parse(request.body()), "Container");
+    return InspectedContainer.of(request.upstreams(), container)
+        .thenCompose(
+            shown ->
+                shown.filter(InspectedContainer::runs).isPresent()
+                    ? awaitingNames(request, sent.target())
+                    : completedFuture(sent));
+  }
+
+  /** The container may lose its first nameserver, and the next command may look a name up. */
+  private static CompletableFuture<NextHop> awaitingNames(ApiRequest request, String target) {
+    Attachment attachment = new Attachment(request.upstreams());
+    return request
+        .upstreams()
+        .engine(HttpMethod.POST, target, request.body())
+        .thenCompose(answer -> attachment.names().thenApply(ready -> new NextHop.Answered(answer)));
   }
 
   private static Optional<ListedNetwork> standIn(NetworkSearch.Meant meant) {

@@ -52,16 +52,42 @@ public record StandaloneContainers(Handler creation) implements Handler {
               .thenAccept(place -> place.ifPresent(found -> places.put(reference, found)));
     }
     return attachment.ending(
-        last.thenCompose(
-            done -> {
-              if (places.isEmpty()) {
-                return NextHop.unchanged();
-              }
-              byte[] body = rewritten(container, places, request.upstreams().data());
-              return attachment.hasTickets()
-                  ? create(request.with(request.target(), body))
-                  : completedFuture(new NextHop.Rewritten(request.target(), body));
-            }));
+        last.thenCompose(done -> areBridges(named, places, request))
+            .thenCompose(
+                onlyBridges -> {
+                  if (places.isEmpty()) {
+                    return NextHop.unchanged();
+                  }
+                  byte[] body =
+                      rewritten(container, places, onlyBridges, request.upstreams().data());
+                  return attachment.hasTickets()
+                      ? create(request.with(request.target(), body))
+                      : completedFuture(new NextHop.Rewritten(request.target(), body));
+                }));
+  }
+
+  /** Whether none of the networks bypasses the host, as a macvlan does. */
+  private static CompletableFuture<Boolean> areBridges(
+      Set<String> named, Map<String, Place> places, ApiRequest request) {
+    if (places.isEmpty()
+        || !places.values().stream().allMatch(place -> place.standIn().isBridge())) {
+      return completedFuture(false);
+    }
+    List<String> ofHost =
+        named.stream()
+            .filter(name -> !places.containsKey(name) && !Attachment.isMode(name))
+            .toList();
+    if (ofHost.isEmpty()) {
+      return completedFuture(true);
+    }
+    return NetworkSearch.of(request)
+        .onEngine()
+        .thenApply(
+            all ->
+                all.stream()
+                    .filter(
+                        network -> ofHost.contains(network.name()) || ofHost.contains(network.id()))
+                    .allMatch(ListedNetwork::isBridge));
   }
 
   private CompletableFuture<NextHop> create(ApiRequest request) {
@@ -83,7 +109,10 @@ public record StandaloneContainers(Handler creation) implements Handler {
 
   /** Names the stand-ins by name, which lasts when the agent has to recreate one. */
   private static byte[] rewritten(
-      Map<String, @Nullable Object> container, Map<String, Place> places, Optional<Path> data) {
+      Map<String, @Nullable Object> container,
+      Map<String, Place> places,
+      boolean onlyBridges,
+      Optional<Path> data) {
     Map<String, @Nullable Object> host = JsonTree.object(container.get("HostConfig"));
     Map<String, @Nullable Object> endpoints = endpoints(container);
     String mode = JsonTree.text(host, "NetworkMode");
@@ -114,7 +143,7 @@ public record StandaloneContainers(Handler creation) implements Handler {
                         false))
             .toList();
     if (data.isPresent() && !overlays.isEmpty()) {
-      StandaloneDns.fill(host, overlays, data.get());
+      StandaloneDns.fill(host, overlays, onlyBridges, data.get());
       AddedDns.note(container, JsonTree.object(container.get("HostConfig")), host);
     }
     container.put("HostConfig", host);

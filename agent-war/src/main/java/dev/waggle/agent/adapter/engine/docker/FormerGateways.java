@@ -1,0 +1,128 @@
+package dev.waggle.agent.adapter.engine.docker;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.agent.adapter.engine.host.ContainerMounts;
+import dev.waggle.agent.adapter.engine.host.Proc;
+import dev.waggle.agent.core.network.NetworkFailure;
+import dev.waggle.agent.os.Programs;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.ServerPair;
+import dev.waggle.node.dns.HostDns;
+import dev.waggle.node.dns.StandaloneDns;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A standalone container keeps its nameservers when it leaves an overlay, and the engine would wait
+ * 4 s for that gateway. A rule in the container's own namespace makes such queries fail at once. It
+ * needs no mesh, which goes with the machine's last overlay. Confined to one thread.
+ */
+final class FormerGateways {
+  private static final Logger LOG = System.getLogger(FormerGateways.class.getName());
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** A gateway is its own next hop, so the rule rests when the container is connected again. */
+  private static final String RULES =
+      """
+    add table ip waggle_left
+    delete table ip waggle_left
+    table ip waggle_left {
+      chain out {
+        type filter hook output priority 0;
+        ip daddr { %1$s } rt ip nexthop != %2$s udp dport 53 drop
+        ip daddr { %1$s } rt ip nexthop != %2$s tcp dport 53 reject with tcp reset
+      }
+    }
+    """;
+
+  private final EngineQuestions questions;
+  private Set<Closed> closed = Set.of();
+
+  /**
+   * @param endpoints change with each start
+   */
+  private record Closed(String container, JsonNode endpoints, boolean hasRelays) {}
+
+  FormerGateways(EngineQuestions questions) {
+    this.questions = questions;
+  }
+
+  /**
+   * @param hasRelays whether the mesh is there; else its relays are as silent as the gateway
+   */
+  void close(boolean hasRelays) {
+    Set<Closed> wanted = new HashSet<>();
+    for (JsonNode listed : questions.runningContainers()) {
+      List<String> dns = filled(listed);
+      JsonNode endpoints = ContainerEndpoint.allOf(listed);
+      if (!dns.isEmpty() && !hasGateway(endpoints, dns.get(0))) {
+        Closed one = new Closed(EngineAnswers.id(listed), endpoints, hasRelays);
+        wanted.add(one);
+        if (!closed.contains(one)) {
+          questions
+              .container(one.container())
+              .filter(shown -> texts(shown.at("/HostConfig/Dns")).equals(dns))
+              .ifPresent(shown -> install(shown, rules(dns, hasRelays)));
+        }
+      }
+    }
+    closed = wanted;
+  }
+
+  private boolean hasGateway(JsonNode endpoints, String gateway) {
+    return questions.networks().stream()
+        .anyMatch(network -> endpoints.has(network.name()) && network.gateway().equals(gateway));
+  }
+
+  private static String rules(List<String> dns, boolean hasRelays) {
+    Set<String> silent = new TreeSet<>(dns.subList(0, 1));
+    if (!hasRelays) {
+      silent.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
+      ServerPair.in(dns).ifPresent(pair -> silent.add(pair.relay()));
+    }
+    return RULES.formatted(String.join(", ", silent), dns.get(0));
+  }
+
+  private static void install(JsonNode shown, String rules) {
+    long pid = shown.at("/State/Pid").asLong();
+    // Only in a namespace of its own, and only if that pid is the container's here, too.
+    if (shown.at("/HostConfig/NetworkMode").asText("").startsWith("container:")
+        || ContainerEndpoint.allOf(shown).has("host")
+        || ContainerMounts.of(Proc.HOST, pid, EngineAnswers.id(shown)).mounts().isEmpty()) {
+      return;
+    }
+    try {
+      Programs.run(
+              List.of("nsenter", "--net=/proc/" + pid + "/ns/net", Programs.path("nft"), "-f", "-"),
+              rules)
+          .orThrow();
+    } catch (NetworkFailure e) {
+      LOG.log(
+          Level.WARNING,
+          "container {0} has left an overlay, and its lookups may be slow ({1}): recreate it",
+          shown.path("Name").asText(""),
+          e.text());
+    }
+  }
+
+  /** The servers that a node gave it, the gateway first. A user can write any label. */
+  private static List<String> filled(JsonNode listed) {
+    try {
+      String label = listed.path("Labels").path(StandaloneDns.LABEL).asText("");
+      List<String> dns = texts(JSON.readTree(label).path(StandaloneDns.FILLED));
+      return dns.isEmpty() || Ipv4.parse(dns.get(0)).isEmpty() ? List.of() : dns;
+    } catch (JsonProcessingException e) {
+      return List.of();
+    }
+  }
+
+  private static List<String> texts(JsonNode list) {
+    return list.valueStream().map(JsonNode::asText).toList();
+  }
+}

@@ -1,0 +1,46 @@
+package dev.waggle.model.net;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32;
+
+/**
+ * The second and third nameserver of a container. The engine asks only three, and the gateway is
+ * one of them. So a relay on the host stands for these two. They follow it in {@code Dns}, where
+ * the engine ignores them and the node finds them again.
+ */
+public record ServerPair(String second, String third) {
+  private static final long FIRST_ADDRESS = Ipv4.number("169.254.192.0");
+  private static final int ADDRESSES = 8_192;
+
+  /** Of the servers that a user has named; empty if there is no third. */
+  public static Optional<ServerPair> of(List<String> named) {
+    return named.size() < 3
+        ? Optional.empty()
+        : Optional.of(new ServerPair(named.get(1), named.get(2)));
+  }
+
+  /** The pair whose relay is in the {@code Dns} of a container. */
+  public static Optional<ServerPair> in(List<String> dns) {
+    return of(dns.stream().skip(2).toList()).filter(pair -> pair.relay().equals(dns.get(2)));
+  }
+
+  public static List<String> withoutRelay(List<String> dns) {
+    List<String> others = new ArrayList<>(dns);
+    in(dns).ifPresent(pair -> others.remove(pair.relay()));
+    return others;
+  }
+
+  /** Containers keep this address, so the formula must never change. */
+  public String relay() {
+    CRC32 sum = new CRC32();
+    sum.update((second + " " + third).getBytes(StandardCharsets.UTF_8));
+    return Ipv4.text(FIRST_ADDRESS + sum.getValue() % ADDRESSES);
+  }
+
+  public List<String> servers() {
+    return List.of(second, third);
+  }
+}
