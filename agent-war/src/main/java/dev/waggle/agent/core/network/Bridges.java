@@ -1,5 +1,4 @@
 package dev.waggle.agent.core.network;
-import jakarta.ws.rs.HEAD;
 
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.model.id.NetworkId;
