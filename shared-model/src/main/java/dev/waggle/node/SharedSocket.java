@@ -26,15 +26,12 @@ public record SharedSocket(Path data, Path engine) {
   /** Where a container that has the socket itself has the directory, to mount the next one from. */
   public static final String SPARE = "/.waggle";
 
-  /** The name of the {@link #directory}. */
-  public static final String DIRECTORY = "api";
-
   private static final String NAME = "sock";
   private static final int BLOCK = 512;
 
   /** The directory that containers are given; it is there when the node's socket for them is. */
   public Path directory() {
-    return data.resolve(DIRECTORY);
+    return data.resolve("api");
   }
 
   /** The socket in it. */

@@ -2,6 +2,7 @@ package dev.waggle.manager.adapter.gate.network;
 
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.node.SharedSocket;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +27,12 @@ final class ShownSocket {
     List<String> links = List.of(label.split(","));
     Map<String, Object> asked = Map.of("Type", "bind", "Source", socket.engine().toString());
     Map<String, @Nullable Object> host = JsonTree.object(container.get("HostConfig"));
-    if (replace(host, "Target", links, asked)) {
+    if (replace(host, "Target", links, asked, socket)) {
       container.put("HostConfig", host);
     }
     Map<String, Object> mounted = new TreeMap<>(asked);
     mounted.putAll(Map.of("Mode", "", "RW", true, "Propagation", "rprivate"));
-    return replace(container, "Destination", links, mounted);
+    return replace(container, "Destination", links, mounted, socket);
   }
 
   /**
@@ -41,13 +42,14 @@ final class ShownSocket {
       Map<String, @Nullable Object> owner,
       String place,
       List<String> links,
-      Map<String, Object> fields) {
+      Map<String, Object> fields,
+      SharedSocket socket) {
     List<@Nullable Object> mounts = new ArrayList<>(JsonTree.list(owner.get("Mounts")));
-    // An image can bring the label. A task of another node may have another data directory.
+    // An image can bring the label, and a copy of the container would get what is shown.
     if (!mounts.removeIf(
         mount ->
             JsonTree.text(mount, place).equals(SharedSocket.INSIDE)
-                && JsonTree.text(mount, "Source").endsWith("/" + SharedSocket.DIRECTORY))) {
+                && isDirectory(JsonTree.text(mount, "Source"), socket))) {
       return false;
     }
     for (String link : links) {
@@ -57,5 +59,13 @@ final class ShownSocket {
     }
     owner.put("Mounts", mounts);
     return true;
+  }
+
+  private static boolean isDirectory(String source, SharedSocket socket) {
+    try {
+      return SharedSocket.isSame(source, socket.directory());
+    } catch (InvalidPathException e) {
+      return false;
+    }
   }
 }

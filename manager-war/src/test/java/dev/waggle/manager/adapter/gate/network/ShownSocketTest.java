@@ -27,7 +27,7 @@ class ShownSocketTest {
 
   @Test
   void the_label_of_an_image_shows_nothing() {
-    assertThat(ShownSocket.show(mounting("/other"), SOCKET)).isFalse();
+    assertThat(ShownSocket.show(mounting("/other/api"), SOCKET)).isFalse();
   }
 
   private static Map<String, @Nullable Object> mounting(String source) {
