@@ -16,14 +16,17 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The {@link PinnedName}s in the tasks' {@code /etc/hosts}. A running task reads that file and may
  * append to it. So a line is added at the end, and is taken back by one byte that makes it a
- * comment. Thread-safe.
+ * comment. A task can also block each open for 45 s with a lease, so no file is opened under the
+ * monitor. Thread-safe.
  */
 final class HostsPins {
   private static final Logger LOG = System.getLogger(HostsPins.class.getName());
@@ -33,55 +36,100 @@ final class HostsPins {
   private static final int MAX_BYTES = 1 << 20;
 
   private final Path directory;
-  private Map<TaskId, List<PinnedName>> pins = Map.of();
+  private final Executor threads;
+  private volatile Map<TaskId, List<PinnedName>> pins = Map.of();
 
-  /** False while any file may differ: the JVM before may have left pins. */
-  private boolean written;
+  /** The tasks whose files may differ from their pins. */
+  private final Set<TaskId> stale = new HashSet<>();
+
+  /** The tasks whose files a thread is writing. */
+  private final Set<TaskId> busy = new HashSet<>();
+
+  private boolean listed;
 
   /**
    * @param directory has a directory for each task with such a file
+   * @param threads must not let one update wait for another
    */
-  HostsPins(Path directory) {
+  HostsPins(Path directory, Executor threads) {
     this.directory = directory;
+    this.threads = threads;
   }
 
-  synchronized boolean has(TaskId task) {
+  boolean has(TaskId task) {
     return pins.containsKey(task);
   }
 
   /** Writes the whole file of a task that is about to start. */
-  synchronized void write(TaskId task, String text) throws IOException {
-    Files.writeString(file(task), text);
-    update(task);
+  void write(TaskId task, String text) throws IOException {
+    acquire(task);
+    try {
+      Files.writeString(file(task), text);
+      update(task);
+    } finally {
+      release(task, false);
+    }
   }
 
+  /** Returns at once. A failed update is repeated at the next call. */
   synchronized void keep(Map<TaskId, List<PinnedName>> wanted) {
-    if (written && wanted.equals(pins)) {
-      return;
-    }
-    Set<TaskId> tasks = new HashSet<>(pins.keySet());
-    tasks.addAll(wanted.keySet());
-    if (!written) {
+    if (!listed) {
+      // The JVM before may have left pins.
       Stream.ofNullable(directory.toFile().list())
           .flatMap(Stream::of)
           .filter(name -> name.matches("[a-z0-9]{25}"))
           .map(TaskId::new)
-          .forEach(tasks::add);
+          .forEach(stale::add);
+      listed = true;
     }
+    Stream.concat(pins.keySet().stream(), wanted.keySet().stream())
+        .filter(task -> !Objects.equals(pins.get(task), wanted.get(task)))
+        .forEach(stale::add);
     pins = wanted;
-    written = true;
-    for (TaskId task : tasks) {
-      try {
-        if (Files.isRegularFile(file(task))) {
-          update(task);
-        }
-      } catch (IOException e) {
-        written = false;
-        LOG.log(Level.DEBUG, "cannot update {0}; will retry: {1}", file(task), e.toString());
-      }
+    List.copyOf(stale).forEach(this::startUpdate);
+  }
+
+  private synchronized void startUpdate(TaskId task) {
+    if (!busy.contains(task) && stale.remove(task) && Files.isRegularFile(file(task))) {
+      busy.add(task);
+      threads.execute(() -> updateAndRelease(task));
     }
   }
 
+  private synchronized void acquire(TaskId task) throws IOException {
+    try {
+      while (!busy.add(task)) {
+        wait();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    }
+  }
+
+  private synchronized void release(TaskId task, boolean failed) {
+    busy.remove(task);
+    notifyAll();
+    if (failed) {
+      stale.add(task);
+    } else {
+      startUpdate(task);
+    }
+  }
+
+  private void updateAndRelease(TaskId task) {
+    boolean failed = true;
+    try {
+      update(task);
+      failed = false;
+    } catch (IOException e) {
+      LOG.log(Level.DEBUG, "cannot update {0}; will retry: {1}", file(task), e.toString());
+    } finally {
+      release(task, failed);
+    }
+  }
+
+  /** Takes lines back first: that needs no free space. */
   private void update(TaskId task) throws IOException {
     try (FileChannel file =
         FileChannel.open(file(task), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -90,11 +138,6 @@ final class HostsPins {
               Channels.newInputStream(file).readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
       List<String> lines = List.of(text.split("\n"));
       List<String> wanted = wanted(task, lines);
-      for (String line : wanted) {
-        if (!lines.contains(line) && text.endsWith("\n") && text.length() < MAX_BYTES) {
-          Files.writeString(file(task), line + "\n", StandardOpenOption.APPEND);
-        }
-      }
       long offset = 0;
       for (String line : lines) {
         if (line.endsWith(MARK) && !line.startsWith("#") && !wanted.contains(line)) {
@@ -102,6 +145,21 @@ final class HostsPins {
         }
         offset += line.length() + 1;
       }
+      for (String line : wanted) {
+        if (!lines.contains(line) && text.endsWith("\n") && text.length() < MAX_BYTES) {
+          append(task, file, line);
+        }
+      }
+    }
+  }
+
+  private void append(TaskId task, FileChannel file, String line) throws IOException {
+    long size = file.size();
+    try {
+      Files.writeString(file(task), line + "\n", StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      file.truncate(size); // a part of a line has no mark, and would stay for ever
+      throw e;
     }
   }
 

@@ -17,6 +17,7 @@ import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.DnsConfig;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.node.Threads;
 import dev.waggle.node.dns.ContainerDns;
 import dev.waggle.node.dns.ContainerDns.Overlay;
 import dev.waggle.node.dns.EngineDns;
@@ -63,7 +64,7 @@ final class TaskDns {
     this.info = info;
     this.questions = questions;
     this.directory = directory.toAbsolutePath();
-    this.pins = new HostsPins(this.directory);
+    this.pins = new HostsPins(this.directory, work -> Threads.daemon("waggle-hosts", work).start());
   }
 
   HostsPins pins() {

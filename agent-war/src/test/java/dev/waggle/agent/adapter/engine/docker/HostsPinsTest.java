@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,7 +22,7 @@ class HostsPinsTest {
   void pins_spare_the_tasks_own_lines_and_the_next_jvm_takes_them_back(@TempDir Path directory)
       throws IOException {
     Path file = Files.createDirectory(directory.resolve(TASK.value())).resolve("hosts");
-    HostsPins pins = new HostsPins(directory);
+    HostsPins pins = new HostsPins(directory, Runnable::run);
     pins.keep(
         Map.of(TASK, List.of(new PinnedName("db", "10.0.1.2"), new PinnedName("own", "10.0.1.3"))));
     pins.write(TASK, "10.0.1.9\tOwn\n");
@@ -31,8 +32,27 @@ class HostsPinsTest {
     pins.keep(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.4"))));
     assertThat(addresses(file)).containsExactly("10.0.1.9", "192.0.2.1", "10.0.1.4");
 
-    new HostsPins(directory).keep(Map.of());
+    new HostsPins(directory, Runnable::run).keep(Map.of());
     assertThat(addresses(file)).containsExactly("10.0.1.9", "192.0.2.1");
+  }
+
+  @Test
+  void a_blocked_file_takes_one_thread_and_holds_up_no_other_task(@TempDir Path directory)
+      throws IOException {
+    TaskId other = new TaskId("b".repeat(25));
+    Files.createDirectory(directory.resolve(other.value()));
+    Path file = Files.createDirectory(directory.resolve(TASK.value())).resolve("hosts");
+    List<Runnable> blocked = new ArrayList<>();
+    HostsPins pins = new HostsPins(directory, blocked::add);
+    pins.write(TASK, "10.0.1.9\town\n");
+
+    pins.keep(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.2"))));
+    pins.keep(Map.of(TASK, List.of(new PinnedName("db", "10.0.1.4"))));
+    pins.write(other, "10.0.1.8\tother\n");
+
+    assertThat(blocked).hasSize(1);
+    blocked.get(0).run();
+    assertThat(addresses(file)).containsExactly("10.0.1.9", "10.0.1.4");
   }
 
   private static Stream<String> addresses(Path file) throws IOException {
