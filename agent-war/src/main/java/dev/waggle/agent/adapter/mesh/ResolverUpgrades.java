@@ -25,6 +25,7 @@ final class ResolverUpgrades {
   private Set<Resolver> outdated = Set.of();
   private final Set<Resolver> replaced = new HashSet<>();
   private Optional<String> trouble = Optional.empty();
+  private boolean broken;
 
   /**
    * @param running by the names of their files; gets those that are started
@@ -39,6 +40,7 @@ final class ResolverUpgrades {
             .filter(resolver -> Dnsmasq.isOutdated(resolver.process()))
             .collect(Collectors.toSet());
     replaced.clear();
+    broken = false;
     trouble = Optional.empty();
   }
 
@@ -56,10 +58,7 @@ final class ResolverUpgrades {
             .min(Comparator.comparing(outdated::contains))
             .orElseGet(() -> running.computeIfAbsent(names.get(0), start));
     Optional<String> free = names.stream().filter(name -> !running.containsKey(name)).findFirst();
-    if (!outdated.contains(best)
-        || free.isEmpty()
-        || trouble.isPresent()
-        || replaced.size() >= MAX_PER_CHECK) {
+    if (!outdated.contains(best) || free.isEmpty() || broken || replaced.size() >= MAX_PER_CHECK) {
       return best;
     }
     try {
@@ -67,10 +66,14 @@ final class ResolverUpgrades {
       replaced.add(best);
       return successor;
     } catch (NetworkFailure e) {
+      // Only shared resolvers need a watch, so the others can still be replaced.
+      broken = !e.text().equals(Resolvers.NO_WATCH);
       trouble =
           Optional.of(
-              "the new dnsmasq does not start (%s), so the old one runs on: reinstall its package"
-                  .formatted(e.text()));
+              broken
+                  ? "the new dnsmasq does not start (%s), so the old one runs on: reinstall its package"
+                      .formatted(e.text())
+                  : "an outdated resolver runs on, because the new " + e.text());
       return best;
     }
   }

@@ -39,7 +39,7 @@ final class Resolvers {
   private static final Pattern PID_FILE = Pattern.compile("(names-[0-9a-f-]{36})-([0-9]+)\\.pid");
 
   private static final Duration WATCH_TIMEOUT = Duration.ofSeconds(5);
-  private static final String NO_WATCH =
+  static final String NO_WATCH =
       "dnsmasq got no inotify watch: raise fs.inotify.max_user_watches and restart this node";
 
   private final Path directory;
