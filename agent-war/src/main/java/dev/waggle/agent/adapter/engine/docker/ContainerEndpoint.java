@@ -81,4 +81,10 @@ record ContainerEndpoint(
     String noted = endpoints.path(network).path("NetworkID").asText("");
     return endpoints.has(network) && (noted.isEmpty() || noted.equals(networkId));
   }
+
+  /** Whether it needs that network to start. Its network mode counts even after a disconnect. */
+  static boolean needs(JsonNode container, EngineNetwork network) {
+    return allOf(container).has(network.name())
+        || container.at("/HostConfig/NetworkMode").asText("").equals(network.name());
+  }
 }

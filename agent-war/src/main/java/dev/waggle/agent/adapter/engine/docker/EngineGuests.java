@@ -54,7 +54,7 @@ final class EngineGuests {
     return network.label(OverlayLabels.ATTACHABLE).equals("true")
         && questions.allContainers().stream()
             .filter(listed -> !ContainerName.isTasks(listed))
-            .anyMatch(listed -> ContainerEndpoint.allOf(listed).has(network.name()));
+            .anyMatch(listed -> ContainerEndpoint.needs(listed, network));
   }
 
   /** A copy of a task has its labels, and a task may be renamed: then the address tells. */

@@ -114,7 +114,7 @@ final class OnDemandNetworks {
               .anyMatch(id -> network.standsFor(id) && (!afterTask || attachable.contains(id)));
       boolean held =
           containers.stream()
-              .filter(listed -> ContainerEndpoint.allOf(listed).has(network.name()))
+              .filter(listed -> ContainerEndpoint.needs(listed, network))
               .anyMatch(
                   listed -> !ContainerName.isTasks(listed) || (!afterTask && !hasExited(listed)));
       left |= reserved || held || !requests.remove(network);
