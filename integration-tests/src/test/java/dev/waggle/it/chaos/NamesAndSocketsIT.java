@@ -38,7 +38,7 @@ class NamesAndSocketsIT {
     hosts = Swarms.hosts("nams", "10.66.0");
     swarm = FaultSwarm.unformed(hosts);
     hosts.upWithOutside(1);
-    on(2, "for n in 7 8; do ip address add 10.66.0.$n/24 dev eth0; done");
+    on(2, "for n in 6 7 8; do ip address add 10.66.0.$n/24 dev eth0; done");
     serveNames(OUTSIDE);
     swarm.nodes().launch(1);
     swarm.nodes().awaitAnswer(1);
@@ -113,12 +113,24 @@ class NamesAndSocketsIT {
         "docker network connect own app; docker network disconnect two app; docker exec app"
             + QUICK_LOOKUP);
     sh("docker network connect one app; " + findsBoth);
-    sh("docker network disconnect one app; docker restart -t 0 app; docker service rm web");
+    sh("docker network disconnect one app; docker service rm web");
+    sh(
+        "docker run -d --name three --network one --dns 10.66.0.6 --dns "
+            + OUTSIDE
+            + " --dns 10.66.0.6 traffic sleep 999");
+    sh(
+        "docker network connect own three; docker network disconnect one three; docker exec three"
+            + QUICK_LOOKUP);
+    Client engine = new Client(hosts.engineSocket(1));
+    soon(() -> assertThat(engine.docker("network ls").required()).doesNotContain("two"));
+    sh(
+        "docker restart -t 0 app; docker network rm one; docker network create -d overlay --attachable one");
     soon(() -> assertThat(on(1, "nft list tables")).doesNotContain("waggle"));
 
     soon(() -> sh("docker exec app" + QUICK_LOOKUP));
+    soon(() -> sh("docker exec three" + QUICK_LOOKUP));
     sh(
-        "nsenter -n -t $(docker inspect -f '{{.State.Pid}}' app) sh -c 'nft list table ip waggle_left | nft -f -'");
+        "nsenter -n -t $(docker inspect -f '{{.State.Pid}}' three) sh -c 'nft list table ip waggle_left | nft -f -'");
     sh("docker network connect one app; docker exec app" + QUICK_LOOKUP);
   }
 

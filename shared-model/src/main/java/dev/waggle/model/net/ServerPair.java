@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
@@ -24,7 +25,8 @@ public record ServerPair(String second, String third) {
 
   /** The pair whose relay is in the {@code Dns} of a container. */
   public static Optional<ServerPair> in(List<String> dns) {
-    return of(dns.stream().skip(2).toList()).filter(pair -> pair.relay().equals(dns.get(2)));
+    return of(dns.stream().skip(2).toList())
+        .filter(pair -> pair.relay().equals(dns.get(2)) && pair.canBeRelayed(List.of()));
   }
 
   public static List<String> withoutRelay(List<String> dns) {
@@ -33,7 +35,7 @@ public record ServerPair(String second, String third) {
     return others;
   }
 
-  /** Containers keep this address, so the formula must never change. */
+  /** Containers keep this address, so the formula must never change. It is not unique. */
   public String relay() {
     CRC32 sum = new CRC32();
     sum.update((second + " " + third).getBytes(StandardCharsets.UTF_8));
@@ -42,5 +44,20 @@ public record ServerPair(String second, String third) {
 
   public List<String> servers() {
     return List.of(second, third);
+  }
+
+  /** Whether the host finds the same two servers as a container on overlays with these subnets. */
+  public boolean canBeRelayed(List<String> subnets) {
+    return isOutside(second, subnets) && (isOutside(third, subnets) || third.indexOf(':') > 0);
+  }
+
+  /** Whether it is an IPv4 address that is neither on loopback nor in these subnets. */
+  public static boolean isOutside(String server, List<String> subnets) {
+    return Ipv4.parse(server).stream()
+        .anyMatch(
+            ip ->
+                Stream.concat(Stream.of("127.0.0.0/8", "0.0.0.0/8"), subnets.stream())
+                    .flatMap(cidr -> Subnet.parse(cidr).stream())
+                    .noneMatch(subnet -> subnet.contains(ip)));
   }
 }

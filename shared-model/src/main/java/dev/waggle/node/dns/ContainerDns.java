@@ -1,13 +1,10 @@
 package dev.waggle.node.dns;
 
-import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.ServerPair;
-import dev.waggle.model.net.Subnet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What the engine is told about DNS for a container on overlay networks. The engine tries its
@@ -70,8 +67,7 @@ public record ContainerDns(
     List<String> all = new ArrayList<>(servers);
     ServerPair.of(servers.subList(1, servers.size()))
         .filter(pair -> !overlays.stream().allMatch(Overlay::internal))
-        .filter(pair -> isReachable(pair.second(), overlays))
-        .filter(pair -> isReachable(pair.third(), overlays) || pair.third().indexOf(':') > 0)
+        .filter(pair -> pair.canBeRelayed(overlays.stream().map(Overlay::subnet).toList()))
         .ifPresent(pair -> all.add(MOST_SERVERS - 1, pair.relay()));
     return all;
   }
@@ -99,14 +95,7 @@ public record ContainerDns(
   }
 
   private static boolean isReachable(String server, List<Overlay> overlays) {
-    return Ipv4.parse(server).stream()
-        .anyMatch(
-            ip ->
-                Stream.concat(
-                        Stream.of("127.0.0.0/8", "0.0.0.0/8"),
-                        overlays.stream().map(Overlay::subnet))
-                    .flatMap(cidr -> Subnet.parse(cidr).stream())
-                    .noneMatch(subnet -> subnet.contains(ip)));
+    return ServerPair.isOutside(server, overlays.stream().map(Overlay::subnet).toList());
   }
 
   private static String text(ResolvConf whole) {

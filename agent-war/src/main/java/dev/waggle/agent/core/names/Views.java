@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,7 +51,7 @@ public final class Views {
   private final Map<Detour, NameView> detours = new LinkedHashMap<>();
   private final Map<String, Client> guests = new LinkedHashMap<>();
   private final Set<String> troubles = new TreeSet<>();
-  private final Map<String, NameView> pairs = new TreeMap<>();
+  private final PairRelays pairs = new PairRelays();
   private final Map<Client, List<PinnedName>> pins = new HashMap<>();
   private boolean missesTask;
 
@@ -92,6 +91,12 @@ public final class Views {
     services.forEach(row -> row.stack().ifPresent(stack -> stacks.put(row.id(), stack)));
     tasks.forEach(
         row -> task(row, Optional.ofNullable(known.get(row.id())), row.service().map(stacks::get)));
+    host.engine()
+        .filter(engine -> !networks.isEmpty())
+        .map(DnsClients::containers)
+        .orElse(List.of())
+        .forEach(client -> pairs.add(client, addresses(client)));
+    askers.putAll(pairs.bySender());
   }
 
   /** The views of known senders. */
@@ -144,9 +149,9 @@ public final class Views {
             NameView.relay(all.size() > 1 ? all.subList(1, all.size()) : all));
   }
 
-  /** The relay of each {@link ServerPair}, by its address. */
+  /** The relay of each {@link ServerPair} that has an address to itself. */
   public Map<String, NameView> pairs() {
-    return pairs;
+    return pairs.byAddress();
   }
 
   /** The hidden names of the tasks that have none of these detours. */
@@ -211,8 +216,11 @@ public final class Views {
     if (view.networks().isEmpty()) {
       return false;
     }
-    pair(client, named)
-        .ifPresent(pair -> pairs.put(pair.relay(), NameView.relay(usable(pair.servers()))));
+    host.engine()
+        .filter(engine -> client.task() && client.pid() == 0)
+        .ifPresent(
+            engine ->
+                pairs.expect(named.isEmpty() ? engine.nameservers() : named, addresses(client)));
     if (lacksGateway(client)) {
       if (detour(client, view).filter(host.detoured()::contains).isEmpty()) {
         // Until it has its detour: some engines send queries from the container's own address.
@@ -241,13 +249,6 @@ public final class Views {
       detour(client, view);
     }
     return wanted && refuses();
-  }
-
-  private Optional<ServerPair> pair(Client client, List<String> named) {
-    return client.task() && client.pid() == 0
-        ? host.engine()
-            .flatMap(engine -> ServerPair.of(named.isEmpty() ? engine.nameservers() : named))
-        : ServerPair.in(client.dns());
   }
 
   /** A task that does not run yet has only the servers of its spec here. */
@@ -314,7 +315,7 @@ public final class Views {
             .orElse(host.nameservers()));
   }
 
-  private static List<String> usable(List<String> servers) {
+  static List<String> usable(List<String> servers) {
     return servers.stream()
         .filter(one -> Ipv4.parse(one).isPresent() || IPV6.matcher(one).matches())
         .toList();

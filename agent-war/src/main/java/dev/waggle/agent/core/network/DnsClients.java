@@ -11,7 +11,7 @@ import java.util.Optional;
  * What an engine knows of how its containers on overlay networks resolve names.
  *
  * @param nameservers of the engine's own configuration
- * @param containers its running tasks, and its guests whether they run or not
+ * @param containers its running tasks, and its present and former guests whether they run or not
  */
 public record DnsClients(List<String> nameservers, List<Client> containers) {
   public DnsClients {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,7 @@ class ViewsTest {
   private static final List<String> OF_HOST = List.of("127.0.0.53", "192.0.2.2", "192.0.2.3");
   private static final Asker WEB = new Asker(FRONT.id(), "10.200.1.12", FRONT.gateway());
   private static final Asker GUEST = new Asker(FRONT.id(), "10.200.1.99", FRONT.gateway());
+  private static final ServerPair PAIR = new ServerPair("192.0.2.6", "192.0.2.7");
   private static final NetworkTable TABLE =
       Shop.with(Shop.TABLE, "web2", row -> row.withNameservers(List.of()));
 
@@ -169,11 +171,47 @@ class ViewsTest {
   @Test
   void the_engines_third_server_has_its_relay_before_a_task_starts() {
     DnsClients engine = new DnsClients(List.of("192.0.2.5", "192.0.2.6", "192.0.2.7"), List.of());
-    ServerPair pair = new ServerPair("192.0.2.6", "192.0.2.7");
 
     assertThat(views(TABLE, Optional.of(engine), true, Set.of()).pairs())
-        .containsEntry(pair.relay(), NameView.relay(pair.servers()));
+        .containsEntry(PAIR.relay(), NameView.relay(PAIR.servers()));
     assertThat(views(TABLE).pairs()).isEmpty();
+  }
+
+  @Test
+  void pairs_with_one_relay_address_are_told_apart_by_their_senders() {
+    ServerPair rival =
+        IntStream.range(0, 65_536)
+            .mapToObj(n -> new ServerPair("198.18." + n / 256 + "." + n % 256, "192.0.2.9"))
+            .filter(pair -> pair.relay().equals(PAIR.relay()))
+            .findFirst()
+            .orElseThrow();
+
+    Views views =
+        views(
+            TABLE,
+            task("web2", dns(rival).toArray(String[]::new)),
+            guest(7, dns(PAIR), at(FRONT, GUEST.from())));
+
+    assertThat(views.pairs()).isEmpty();
+    assertThat(views.askers())
+        .containsEntry(
+            new Asker(FRONT.id(), WEB.from(), PAIR.relay()), NameView.relay(rival.servers()))
+        .containsEntry(
+            new Asker(FRONT.id(), GUEST.from(), PAIR.relay()), NameView.relay(PAIR.servers()));
+  }
+
+  @Test
+  void no_relay_leads_to_the_hosts_loopback_or_to_an_overlay() {
+    List<String> named = List.of("192.0.2.5", "10.200.1.53", "192.0.2.7");
+    Client guest = guest(7, dns(new ServerPair("127.0.0.1", "192.0.2.7")), at(FRONT, null));
+
+    assertThat(views(Shop.with(TABLE, "web2", row -> row.withNameservers(named)), guest).pairs())
+        .isEmpty();
+  }
+
+  @Test
+  void a_guest_that_has_left_its_overlays_keeps_its_relay() {
+    assertThat(views(TABLE, guest(7, dns(PAIR))).pairs()).containsOnlyKeys(PAIR.relay());
   }
 
   @Test
@@ -224,6 +262,10 @@ class ViewsTest {
   void a_guest_with_the_gateway_needs_no_help_at_its_start() {
     Client created = guest(0, List.of(FRONT.gateway()), at(FRONT, null));
     assertThat(views(TABLE, created).starting(Set.of("guest"))).isEmpty();
+  }
+
+  private static List<String> dns(ServerPair pair) {
+    return List.of(FRONT.gateway(), "192.0.2.5", pair.relay(), pair.second(), pair.third());
   }
 
   private static Client task(String name, String... dns) {

@@ -9,6 +9,7 @@ import dev.waggle.agent.core.network.DnsClients.Place;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.node.dns.EngineDns;
+import dev.waggle.node.dns.StandaloneDns;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -68,7 +69,9 @@ final class EngineDnsClients {
     for (JsonNode listed : all) {
       Optional<TaskRef> task = ContainerName.taskOf(listed).filter(ref -> owners.isOf(ref, listed));
       List<Place> places = places(listed, overlays);
-      if (places.isEmpty() || (task.isPresent() && !EngineAnswers.runs(listed))) {
+      // One that has left its overlays keeps its nameservers, and a relay may be among them.
+      boolean isClient = !places.isEmpty() || listed.path("Labels").has(StandaloneDns.LABEL);
+      if (!isClient || (task.isPresent() && !EngineAnswers.runs(listed))) {
         continue;
       }
       List<String> others = networks(listed).filter(name -> !overlays.containsKey(name)).toList();

@@ -41,6 +41,17 @@ final class FormerGateways {
     }
     """;
 
+  /** Without the relay of a {@link ServerPair}, the container queries its second server itself. */
+  private static final String WITHOUT_RELAY =
+      """
+    table ip waggle_left {
+      chain second {
+        type nat hook output priority -120;
+        ip daddr %s rt ip nexthop != %s meta l4proto { tcp, udp } th dport 53 dnat to %s
+      }
+    }
+    """;
+
   private final EngineQuestions questions;
   private Set<Closed> closed = Set.of();
 
@@ -84,9 +95,12 @@ final class FormerGateways {
     Set<String> silent = new TreeSet<>(dns.subList(0, 1));
     if (!hasRelays) {
       silent.addAll(List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY));
-      ServerPair.in(dns).ifPresent(pair -> silent.add(pair.relay()));
     }
-    return RULES.formatted(String.join(", ", silent), dns.get(0));
+    return RULES.formatted(String.join(", ", silent), dns.get(0))
+        + ServerPair.in(dns)
+            .filter(pair -> !hasRelays)
+            .map(pair -> WITHOUT_RELAY.formatted(pair.relay(), dns.get(0), pair.second()))
+            .orElse("");
   }
 
   private static void install(JsonNode shown, String rules) {

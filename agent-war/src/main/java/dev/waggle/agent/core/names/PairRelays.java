@@ -1,0 +1,66 @@
+package dev.waggle.agent.core.names;
+
+import dev.waggle.agent.core.mesh.NameRules.Asker;
+import dev.waggle.agent.core.network.DnsClients.Client;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.model.net.ServerPair;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The relays of one machine's {@link ServerPair}s. Different pairs can have the same address. */
+final class PairRelays {
+  private final Map<String, Set<ServerPair>> pairs = new TreeMap<>();
+  private final Map<Asker, NameView> senders = new LinkedHashMap<>();
+
+  /** For a container that exists. */
+  void add(Client client, Map<NetworkRow, String> addresses) {
+    ServerPair.in(client.dns()).ifPresent(pair -> add(pair, addresses));
+  }
+
+  private void add(ServerPair pair, Map<NetworkRow, String> addresses) {
+    pairs.computeIfAbsent(pair.relay(), address -> new HashSet<>()).add(pair);
+    addresses.forEach(
+        (on, ip) -> {
+          if (!on.internal()) {
+            senders.put(new Asker(on.id(), ip, pair.relay()), view(pair));
+          }
+        });
+  }
+
+  /** For a task that will be created with these servers. */
+  void expect(List<String> named, Map<NetworkRow, String> addresses) {
+    ServerPair.of(named)
+        .filter(pair -> !addresses.keySet().stream().allMatch(NetworkRow::internal))
+        .filter(
+            pair -> pair.canBeRelayed(addresses.keySet().stream().map(NetworkRow::subnet).toList()))
+        .ifPresent(pair -> add(pair, addresses));
+  }
+
+  /** The addresses that only one pair has. They serve any sender. */
+  Map<String, NameView> byAddress() {
+    Map<String, NameView> relays = new TreeMap<>();
+    pairs.values().stream()
+        .filter(all -> all.size() == 1)
+        .flatMap(Set::stream)
+        .forEach(pair -> relays.put(pair.relay(), view(pair)));
+    return relays;
+  }
+
+  /**
+   * The other addresses serve only known senders, so that no query reaches a stranger's servers.
+   */
+  Map<Asker, NameView> bySender() {
+    Set<String> unique = byAddress().keySet();
+    Map<Asker, NameView> relays = new LinkedHashMap<>(senders);
+    relays.keySet().removeIf(asker -> unique.contains(asker.to()));
+    return relays;
+  }
+
+  private static NameView view(ServerPair pair) {
+    return NameView.relay(Views.usable(pair.servers()));
+  }
+}
