@@ -311,7 +311,8 @@ final class AgentLoop
           .node(
               member.map(m -> NetworkCoordinator.Self.of(m.identity())),
               swarm.hasSession(),
-              tasks.tasks().values());
+              tasks.tasks().values(),
+              engine.unexplainedExits());
     }
     swarm.publish(
         self.hello(member, link, engine.facts()).map(volumes::completed),

@@ -13,8 +13,8 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.ContainerStatus;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,19 +33,24 @@ final class EngineLink implements AutoCloseable {
   private static final long DESCRIBE_MILLIS = 20_000;
   private static final long RETRY_MILLIS = 1_000;
 
+  /** Short, because requests are lost meanwhile. A wrong doubt only shifts traffic for a second. */
+  private static final Duration DOUBTED_AFTER = Duration.ofMillis(250);
+
+  private static final Duration AWAY_AFTER = Duration.ofSeconds(5);
+
   private final Engine engine;
   private final EngineRunner runner;
   private final Executor loop;
   private final Listener listener;
   private final EngineAbsence absence = new EngineAbsence();
-  private final Set<TaskId> checking = new HashSet<>();
-  private final Set<TaskId> checkAgain = new HashSet<>();
+  private final ContainerChecks checks;
   private Optional<EngineFacts> facts = Optional.empty();
   private Optional<String> trouble = Optional.of("the engine has not answered yet");
   private Optional<NodeId> node = Optional.empty();
   private Optional<Begun> watch = Optional.empty();
   private boolean asked;
   private boolean describing;
+  private boolean pinging;
   private volatile boolean refuses;
   private boolean beginningToWatch;
   private long describeAtMillis;
@@ -81,6 +86,7 @@ final class EngineLink implements AutoCloseable {
     this.runner = runner;
     this.loop = loop;
     this.listener = listener;
+    this.checks = new ContainerChecks(engine, runner, loop, listener, this::ping);
   }
 
   /** Tells the engine which containers were those of tasks that were kept. */
@@ -107,6 +113,10 @@ final class EngineLink implements AutoCloseable {
   /** Why the engine cannot be used now; empty if it can. */
   Optional<String> trouble() {
     return trouble;
+  }
+
+  Set<TaskId> unexplainedExits() {
+    return checks.unexplainedExits();
   }
 
   EngineAbsence absence() {
@@ -139,7 +149,8 @@ final class EngineLink implements AutoCloseable {
   void tick(long now, NodeTasks tasks) {
     if (!describing && now >= describeAtMillis) {
       describing = true;
-      asking(this::describe, this::described, this::notDescribed);
+      boolean known = facts.isPresent();
+      asking(() -> describe(known), this::described, this::notDescribed);
     }
     node.ifPresent(n -> tick(now, n, tasks));
   }
@@ -158,17 +169,20 @@ final class EngineLink implements AutoCloseable {
       asking(
           () -> engine.runningOf(current),
           running -> {
-            tasks.doubtful(running).forEach(this::check);
+            tasks.doubtful(running).forEach(checks::check);
             absence.listed(listener.nowMillis());
           },
           this::complain);
     }
   }
 
-  /** On the runner's thread. */
-  private EngineFacts describe() {
+  /** On the runner's thread. At a boot the first answer may take long. */
+  private EngineFacts describe(boolean known) {
     refuses = false;
     try {
+      if (known) {
+        engine.ping(AWAY_AFTER);
+      }
       return engine.describe();
     } catch (EngineFailure e) {
       refuses = e.isRefusedConnection();
@@ -177,6 +191,9 @@ final class EngineLink implements AutoCloseable {
   }
 
   private void described(EngineFacts answer) {
+    if (absence.isAway()) {
+      pollAtMillis = 0;
+    }
     absence.answered();
     describing = false;
     asked = true;
@@ -186,7 +203,6 @@ final class EngineLink implements AutoCloseable {
           Level.INFO,
           "the engine answers: {0}",
           answer.description().engineVersion().orElse("no version"));
-      pollAtMillis = 0;
     }
     trouble = Optional.empty();
     describeAtMillis = listener.nowMillis() + DESCRIBE_MILLIS;
@@ -207,11 +223,7 @@ final class EngineLink implements AutoCloseable {
     beginningToWatch = true;
     AtomicBoolean broken = new AtomicBoolean();
     asking(
-        () ->
-            engine.watch(
-                current,
-                task -> loop.execute(() -> check(task)),
-                () -> loop.execute(() -> broken(broken))),
+        () -> engine.watch(current, checks, () -> loop.execute(() -> broken(broken))),
         begun -> watching(current, new Begun(begun, broken)),
         why -> {
           beginningToWatch = false;
@@ -237,38 +249,28 @@ final class EngineLink implements AutoCloseable {
     }
     watchAtMillis = listener.nowMillis() + RETRY_MILLIS;
     describeAtMillis = 0;
+    ping();
   }
 
-  private void check(TaskId task) {
-    Optional<LocalTask> known = listener.task(task);
-    if (known.isEmpty()) {
-      return;
-    }
-    if (!checking.add(task)) {
-      checkAgain.add(task);
-      return;
-    }
-    TaskRef ref = TaskRef.of(known.get().assigned());
-    runner.ask(
-        () -> {
-          Optional<Optional<ContainerView>> seen = inspected(ref);
-          loop.execute(() -> checked(task, seen));
-        });
-  }
-
-  private Optional<Optional<ContainerView>> inspected(TaskRef ref) {
-    try {
-      return Optional.of(engine.inspect(ref));
-    } catch (RuntimeException | Error e) {
-      return Optional.empty(); // checked again with all others
+  /** An engine that shuts down does not say so, and its event stream lasts until its end. */
+  private void ping() {
+    if (!pinging && trouble.isEmpty()) {
+      pinging = true;
+      asking(
+          () -> {
+            engine.ping(DOUBTED_AFTER);
+            return true;
+          },
+          this::pinged,
+          why -> pinged(false));
     }
   }
 
-  private void checked(TaskId task, Optional<Optional<ContainerView>> seen) {
-    checking.remove(task);
-    seen.ifPresent(container -> listener.seen(task, container));
-    if (checkAgain.remove(task)) {
-      check(task);
+  private void pinged(boolean answered) {
+    pinging = false;
+    if (!answered && trouble.isEmpty()) {
+      absence.failed(false);
+      describeAtMillis = 0;
     }
   }
 

@@ -80,6 +80,11 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
+  public void ping(Duration timeout) {
+    engine().ping(timeout);
+  }
+
+  @Override
   public void accept(AssignedTask task) {
     engine().accept(task);
   }
@@ -179,7 +184,7 @@ public class GuardedEngine implements Engine {
   }
 
   @Override
-  public Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken) {
+  public Watch watch(NodeId node, Changes changed, Runnable broken) {
     return engine().watch(node, changed, broken);
   }
 }

@@ -9,6 +9,7 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.ContainerStatus;
@@ -108,6 +109,61 @@ class EngineLinkTest implements EngineLink.Listener {
     engine.beforeDescribe = () -> {};
     await().atMost(BUDGET).until(() -> troubleAfterTick().isEmpty());
     assertThat(isGoneWhenItRefuses()).isTrue();
+  }
+
+  private void watchAnEngineThatAnswers() {
+    engine.started.add(running.id());
+    link.follow(Optional.of(TestTasks.NODE));
+    await()
+        .atMost(BUDGET)
+        .until(
+            () -> {
+              link.tick(1, tasks);
+              turn();
+              return link.trouble().isEmpty() && !engine.watching.isEmpty();
+            });
+  }
+
+  @Test
+  void a_signal_from_an_engine_that_takes_no_connection_puts_all_its_tasks_in_doubt() {
+    watchAnEngineThatAnswers();
+    engine.duringPing =
+        () -> {
+          throw EngineFailure.temporary("no connection");
+        };
+
+    engine.changes.signalled(running.id());
+
+    await().atMost(BUDGET).until(() -> faultsAfterTick().engineAway());
+    assertThat(faultsAfterTick().engineGone()).isFalse();
+    await().atMost(BUDGET).until(() -> troubleAfterTick().equals("no connection"));
+    engine.duringPing = () -> {};
+    await()
+        .atMost(BUDGET)
+        .until(() -> troubleAfterTick().isEmpty() && !faultsAfterTick().engineAway());
+  }
+
+  private NodeFaults faultsAfterTick() {
+    link.tick(1, tasks);
+    turn();
+    return link.absence().faults(List.of(), LATER);
+  }
+
+  @Test
+  void an_exit_counts_before_its_inspection_and_until_the_container_is_seen_to_run() {
+    watchAnEngineThatAnswers();
+
+    engine.changes.exited(running.id());
+    turn();
+
+    assertThat(link.unexplainedExits()).containsExactly(running.id());
+    await()
+        .atMost(BUDGET)
+        .until(
+            () -> {
+              turn();
+              return link.unexplainedExits().isEmpty();
+            });
   }
 
   private boolean isGoneWhenItRefuses() {

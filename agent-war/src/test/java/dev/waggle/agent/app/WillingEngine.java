@@ -13,6 +13,7 @@ import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.node.EngineDescription;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,10 +43,17 @@ final class WillingEngine implements Engine {
   final List<NodeId> watching = new CopyOnWriteArrayList<>();
   volatile Consumer<Runnable> duringWatch = broken -> {};
   volatile Runnable beforeDescribe = () -> {};
+  volatile Runnable duringPing = () -> {};
+  volatile Changes changes = task -> {};
   volatile Runnable beforeStart = () -> {};
   volatile CountDownLatch creates = new CountDownLatch(0);
   volatile CountDownLatch pulls = new CountDownLatch(0);
   volatile CountDownLatch stops = new CountDownLatch(0);
+
+  @Override
+  public void ping(Duration timeout) {
+    duringPing.run();
+  }
 
   @Override
   public EngineFacts describe() {
@@ -138,7 +146,8 @@ final class WillingEngine implements Engine {
   }
 
   @Override
-  public Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken) {
+  public Watch watch(NodeId node, Changes changed, Runnable broken) {
+    changes = changed;
     watching.add(node);
     duringWatch.accept(broken);
     return () -> {};

@@ -67,7 +67,15 @@ public final class Hosts {
   public static void assumePossible() throws IOException {
     assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "needs root");
     assumeInstalled(
-        "docker", "dockerd", "ip", "iptables", "busybox", "nsenter", "unshare", "setsid");
+        "docker",
+        "dockerd",
+        "ip",
+        "iptables",
+        "busybox",
+        "nsenter",
+        "unshare",
+        "setsid",
+        "python3");
     assumeInstalled("nft", "conntrack", "dnsmasq");
   }
 
@@ -177,6 +185,11 @@ public final class Hosts {
   /** Starts the engine of a machine again. */
   public void startEngine(int host) {
     tool("engine", name(host));
+  }
+
+  /** Until its next start, an engine that is away refuses connections. */
+  public void releaseEngineSocket(int host) {
+    tool("release", name(host));
   }
 
   /** Pulls its cable; what runs there goes on. */

@@ -6,6 +6,7 @@ import dev.waggle.agent.core.task.StepOutcome.Progress;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,12 @@ import java.util.function.Consumer;
 public interface Engine {
   /** What the engine is and has. */
   EngineFacts describe();
+
+  /**
+   * Fails unless a new connection is answered in time. An engine that shuts down may still answer
+   * on old ones, and systemd accepts new ones in its place.
+   */
+  default void ping(Duration timeout) {}
 
   /** Refuses, by a fatal failure, a task that this engine can never run. Touches nothing. */
   void accept(AssignedTask task);
@@ -95,7 +102,19 @@ public interface Engine {
    * that it is time to check; it may tell too often, and when the watch breaks off it tells that
    * once, by {@code broken}, and no more.
    */
-  Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken);
+  Watch watch(NodeId node, Changes changed, Runnable broken);
+
+  /** What a watch tells; on any thread. */
+  @FunctionalInterface
+  interface Changes extends Consumer<TaskId> {
+    /** The engine has sent the container a signal. */
+    default void signalled(TaskId task) {}
+
+    /** The container has exited. Only an inspection tells why. */
+    default void exited(TaskId task) {
+      accept(task);
+    }
+  }
 
   /** A watch that can be ended. */
   interface Watch extends AutoCloseable {

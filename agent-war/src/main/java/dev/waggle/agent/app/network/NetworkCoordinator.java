@@ -142,9 +142,10 @@ public final class NetworkCoordinator {
    * How the node stands.
    *
    * @param self empty if it is in no swarm
+   * @param exited tasks whose containers have exited, though their state does not say so yet
    */
   public synchronized void node(
-      Optional<Self> self, boolean hasSession, Collection<LocalTask> tasks) {
+      Optional<Self> self, boolean hasSession, Collection<LocalTask> tasks, Set<TaskId> exited) {
     if (inSession && !hasSession) {
       apartSinceNanos = System.nanoTime();
       notifyAll();
@@ -153,10 +154,16 @@ public final class NetworkCoordinator {
     Set<String> ended = new HashSet<>();
     Set<String> stopping = new HashSet<>();
     for (LocalTask task : tasks) {
+      String id = task.id().value();
       if (task.withdrawn() || task.state().isTerminal()) {
-        ended.add(task.id().value());
-      } else if (desired.stopping().contains(task.id().value())) {
-        stopping.add(task.id().value());
+        ended.add(id);
+      } else if (exited.contains(task.id())) {
+        ended.add(id);
+        if (desired.blind()) {
+          stopping.add(id); // its status will not tell the other nodes soon
+        }
+      } else if (desired.stopping().contains(id) && !desired.ended().contains(id)) {
+        stopping.add(id);
       }
     }
     want(

@@ -64,6 +64,11 @@ public final class NetworkedEngine implements Engine {
   }
 
   @Override
+  public void ping(Duration timeout) {
+    engine.ping(timeout);
+  }
+
+  @Override
   public void accept(AssignedTask task) {
     engine.accept(task);
   }
@@ -131,7 +136,7 @@ public final class NetworkedEngine implements Engine {
   }
 
   @Override
-  public Engine.Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken) {
+  public Engine.Watch watch(NodeId node, Changes changed, Runnable broken) {
     return engine.watch(node, changed, broken);
   }
 

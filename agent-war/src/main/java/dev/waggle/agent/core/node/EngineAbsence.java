@@ -27,6 +27,10 @@ public final class EngineAbsence {
     vouchesAtMillis = Long.MAX_VALUE;
   }
 
+  public boolean isAway() {
+    return !answers;
+  }
+
   public void answered() {
     answers = true;
     gone = false;

@@ -20,6 +20,10 @@ public record LocalTask(AssignedTask assigned, TaskStatus status, boolean withdr
     return status.state();
   }
 
+  public boolean mustStop() {
+    return withdrawn || !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
+  }
+
   public LocalTask withAssigned(AssignedTask assigned) {
     return new LocalTask(assigned, status, withdrawn);
   }

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,7 +72,7 @@ class NetworkKeeperTest {
     coordinator = new NetworkCoordinator();
     keeper = new NetworkKeeper(coordinator, new Obedient(), new NetworkFile(data), () -> HOST);
     keeper.start();
-    coordinator.node(SELF, true, List.of(web()));
+    coordinator.node(SELF, true, List.of(web()), Set.of());
   }
 
   @AfterEach
@@ -188,12 +189,12 @@ class NetworkKeeperTest {
   void after_a_leave_the_networks_go_when_the_last_task_is_gone() {
     inEffect();
 
-    coordinator.node(Optional.empty(), false, List.of(web().asWithdrawn(true)));
+    coordinator.node(Optional.empty(), false, List.of(web().asWithdrawn(true)), Set.of());
     await()
         .atMost(BUDGET)
         .until(() -> inKernel.equals(Optional.of(Shop.with("web1", Duty.LEAVING))));
 
-    coordinator.node(Optional.empty(), false, List.of());
+    coordinator.node(Optional.empty(), false, List.of(), Set.of());
     await()
         .atMost(BUDGET)
         .until(
@@ -206,7 +207,7 @@ class NetworkKeeperTest {
   void the_key_of_the_tunnel_goes_with_the_networks_and_no_other_is_made() {
     inEffect();
 
-    coordinator.node(Optional.empty(), false, List.of());
+    coordinator.node(Optional.empty(), false, List.of(), Set.of());
 
     await()
         .atMost(BUDGET)
@@ -218,7 +219,7 @@ class NetworkKeeperTest {
   void the_key_goes_with_a_membership_that_never_got_a_table() {
     keyOf(SELF);
 
-    coordinator.node(Optional.empty(), false, List.of());
+    coordinator.node(Optional.empty(), false, List.of(), Set.of());
 
     await().atMost(BUDGET).until(() -> coordinator.report().isEmpty());
     assertThat(new NetworkFile(data).tunnelKey()).doesNotExist();
@@ -274,7 +275,7 @@ class NetworkKeeperTest {
 
   /** Already the first report of a membership has it: the scheduler goes by that. */
   private String keyOf(Optional<NetworkCoordinator.Self> self) {
-    coordinator.node(self, true, List.of());
+    coordinator.node(self, true, List.of(), Set.of());
     return await()
         .atMost(BUDGET)
         .until(

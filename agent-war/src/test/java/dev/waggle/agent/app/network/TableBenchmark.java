@@ -35,6 +35,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -72,7 +73,10 @@ public final class TableBenchmark {
     NetworkFile file = new NetworkFile(data);
     Bridges bridges = new EngineLike(new ProcessEngine(data, "boot").bridges());
     coordinator.node(
-        Optional.of(new NetworkCoordinator.Self(node(0).id(), node(0).address())), true, List.of());
+        Optional.of(new NetworkCoordinator.Self(node(0).id(), node(0).address())),
+        true,
+        List.of(),
+        Set.of());
     new NetworkKeeper(coordinator, new MeshPlane(bridges, file.tunnelKey()), file, HostSurvey::scan)
         .start();
     Cost begin = Cost.now();

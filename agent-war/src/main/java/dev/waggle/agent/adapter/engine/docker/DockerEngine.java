@@ -210,6 +210,11 @@ public final class DockerEngine
   }
 
   @Override
+  public void ping(Duration timeout) {
+    clients.ping(timeout);
+  }
+
+  @Override
   public void accept(AssignedTask task) {
     ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
     translator.accept();
@@ -385,8 +390,8 @@ public final class DockerEngine
   }
 
   @Override
-  public Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken) {
-    EventWatch watch = new EventWatch(starting, changed, broken);
+  public Watch watch(NodeId node, Changes changed, Runnable broken) {
+    EventWatch watch = new EventWatch(starting, owners::isKnown, changed, broken);
     asked(
         "",
         () ->

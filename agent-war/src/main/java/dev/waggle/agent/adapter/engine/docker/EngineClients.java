@@ -8,8 +8,12 @@ import com.github.dockerjava.core.DockerClientConfig;
 import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.node.LocalHttp;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -83,6 +87,19 @@ final class EngineClients {
         "unix".equals(engine.getScheme())
             ? UnixDomainSocketAddress.of(engine.getPath())
             : new InetSocketAddress(engine.getHost(), engine.getPort()));
+  }
+
+  /** Over a new connection. Any answer will do. */
+  void ping(Duration timeout) {
+    try {
+      if ("unix".equals(address().getScheme())) {
+        new LocalHttp(Path.of(address().getPath())).get("/_ping", timeout);
+      }
+    } catch (SocketTimeoutException e) {
+      throw EngineFailure.temporary("the engine takes no connection: it stops, starts or hangs", e);
+    } catch (IOException e) {
+      throw EngineAnswers.failure("", new UncheckedIOException(e));
+    }
   }
 
   URI address() {

@@ -34,7 +34,7 @@ final class EngineShutdown {
   }
 
   /**
-   * Throws a temporary failure while the engine shuts down.
+   * While the engine shuts down, this fails for now, or waits if systemd holds the socket.
    *
    * @param container the inspect response of one that has exited
    */

@@ -2,6 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Event;
+import dev.waggle.agent.adapter.engine.Engine;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerName;
 import dev.waggle.model.id.Ids;
@@ -12,13 +13,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A listener on an engine's event stream. */
 final class EventWatch extends ResultCallback.Adapter<Event> {
   private static final String START = "start";
+  private static final String KILL = "kill";
+  private static final String DIE = "die";
 
   /** What may change a task without this node's doing. */
-  static final String[] TELLING = {START, "die", "oom", "destroy", "health_status"};
+  static final String[] TELLING = {START, KILL, DIE, "oom", "destroy", "health_status"};
 
   private final Consumer<Event> heard;
   private final Runnable broken;
@@ -30,9 +34,11 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
    *
    * @param starting tasks whose containers the node has had started: what the engine tells of that
    *     is known, and taken out here
+   * @param isKnown whether a container is a task's; one from a committed image has its labels, too
    */
-  EventWatch(Set<TaskId> starting, Consumer<TaskId> changed, Runnable broken) {
-    this(event -> tellTask(event, starting, changed), broken);
+  EventWatch(
+      Set<TaskId> starting, Predicate<String> isKnown, Engine.Changes changed, Runnable broken) {
+    this(event -> tellTask(event, starting, isKnown, changed), broken);
   }
 
   EventWatch(Consumer<Event> heard, Runnable broken) {
@@ -54,13 +60,24 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
     heard.accept(event);
   }
 
-  private static void tellTask(Event event, Set<TaskId> starting, Consumer<TaskId> changed) {
+  private static void tellTask(
+      Event event, Set<TaskId> starting, Predicate<String> isKnown, Engine.Changes changed) {
     if (event.getActor() != null && event.getActor().getAttributes() != null) {
       Optional.ofNullable(event.getActor().getAttributes().get(ContainerName.TASK_LABEL))
           .filter(Ids::isWellFormed)
           .map(TaskId::new)
           .filter(task -> !starting.remove(task) || !START.equals(event.getAction()))
-          .ifPresent(changed);
+          .ifPresent(
+              task -> {
+                if (KILL.equals(event.getAction())) {
+                  changed.signalled(task);
+                } else if (DIE.equals(event.getAction())
+                    && Optional.ofNullable(event.getActor().getId()).filter(isKnown).isPresent()) {
+                  changed.exited(task);
+                } else {
+                  changed.accept(task);
+                }
+              });
     }
   }
 

@@ -269,7 +269,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
   }
 
   @Override
-  public Watch watch(NodeId node, Consumer<TaskId> changed, Runnable broken) {
+  public Watch watch(NodeId node, Changes changed, Runnable broken) {
     return ProcessWatch.start(running, changed);
   }
 

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class EventWatchTest {
   private final AtomicInteger broken = new AtomicInteger();
   private final AtomicInteger closed = new AtomicInteger();
-  private final EventWatch watch = new EventWatch(Set.of(), task -> {}, broken::incrementAndGet);
+  private final EventWatch watch =
+      new EventWatch(Set.of(), id -> true, task -> {}, broken::incrementAndGet);
 
   @Test
   void one_that_was_ended_before_the_engine_answered_leaves_no_stream_behind() {

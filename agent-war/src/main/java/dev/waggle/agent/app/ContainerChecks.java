@@ -1,0 +1,121 @@
+package dev.waggle.agent.app;
+
+import dev.waggle.agent.adapter.engine.Engine;
+import dev.waggle.agent.adapter.engine.TaskRef;
+import dev.waggle.agent.core.task.ContainerView;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.task.TaskState;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+
+/**
+ * Inspects containers that may have changed, one inspection at a time for each. Confined to the
+ * loop's thread, but for the methods of {@link Engine.Changes}.
+ */
+final class ContainerChecks implements Engine.Changes {
+  private final Engine engine;
+  private final EngineRunner runner;
+  private final Executor loop;
+  private final EngineLink.Listener listener;
+  private final Runnable unexpected;
+  private final Set<TaskId> checking = new HashSet<>();
+  private final Set<TaskId> checkAgain = new HashSet<>();
+  private final Set<TaskId> exited = new HashSet<>();
+
+  /**
+   * @param unexpected told when a container that should run gets a signal or exits
+   */
+  ContainerChecks(
+      Engine engine,
+      EngineRunner runner,
+      Executor loop,
+      EngineLink.Listener listener,
+      Runnable unexpected) {
+    this.engine = engine;
+    this.runner = runner;
+    this.loop = loop;
+    this.listener = listener;
+    this.unexpected = unexpected;
+  }
+
+  @Override
+  public void accept(TaskId task) {
+    loop.execute(() -> check(task));
+  }
+
+  @Override
+  public void signalled(TaskId task) {
+    loop.execute(
+        () -> {
+          if (shouldRun(task)) {
+            unexpected.run();
+          }
+        });
+  }
+
+  @Override
+  public void exited(TaskId task) {
+    loop.execute(
+        () -> {
+          if (shouldRun(task)) {
+            exited.add(task);
+            unexpected.run();
+          }
+          check(task);
+        });
+  }
+
+  /** The tasks that count as running only because the engine has yet to say why they exited. */
+  Set<TaskId> unexplainedExits() {
+    exited.removeIf(task -> running(task).isEmpty());
+    return Set.copyOf(exited);
+  }
+
+  private boolean shouldRun(TaskId id) {
+    return running(id).filter(task -> !task.mustStop()).isPresent();
+  }
+
+  private Optional<LocalTask> running(TaskId id) {
+    return listener.task(id).filter(task -> task.state() == TaskState.RUNNING);
+  }
+
+  void check(TaskId task) {
+    Optional<LocalTask> known = listener.task(task);
+    if (known.isEmpty()) {
+      return;
+    }
+    if (!checking.add(task)) {
+      checkAgain.add(task);
+      return;
+    }
+    TaskRef ref = TaskRef.of(known.get().assigned());
+    runner.ask(
+        () -> {
+          Optional<Optional<ContainerView>> seen = inspected(ref);
+          loop.execute(() -> checked(task, seen));
+        });
+  }
+
+  private Optional<Optional<ContainerView>> inspected(TaskRef ref) {
+    try {
+      return Optional.of(engine.inspect(ref));
+    } catch (RuntimeException | Error e) {
+      return Optional.empty(); // checked again with all others
+    }
+  }
+
+  private void checked(TaskId task, Optional<Optional<ContainerView>> seen) {
+    checking.remove(task);
+    seen.ifPresent(container -> listener.seen(task, container));
+    if (checkAgain.remove(task)) {
+      check(task);
+    } else if (seen.flatMap(container -> container)
+        .filter(view -> view.phase() == ContainerView.Phase.RUNNING)
+        .isPresent()) {
+      exited.remove(task); // somebody has restarted it
+    }
+  }
+}
