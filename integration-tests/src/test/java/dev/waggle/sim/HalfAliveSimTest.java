@@ -29,7 +29,7 @@ class HalfAliveSimTest {
   private static final long GRACE = Cluster.Settings.DEFAULT.grace().toMillis();
 
   /** Three managers and a worker, each with a task of app. The network has room for seven more. */
-  private static Workload begun(long seed, Bug... planted) {
+  static Workload begun(long seed, Bug... planted) {
     Workload work = new Workload(new Simulation(seed, planted));
     work.begin(1, 0);
     Simulation world = Scenarios.world(work);
@@ -50,7 +50,7 @@ class HalfAliveSimTest {
     return world.state().tasksOn(host.id()).get(0);
   }
 
-  private static void awaitBalanced(Simulation world, Task task, int addresses, long budget) {
+  static void awaitBalanced(Simulation world, Task task, int addresses, long budget) {
     world.await(
         "balancers with " + addresses + " addresses of " + task.id(),
         budget,

@@ -198,16 +198,30 @@ public sealed interface AgentMessage {
    *     know.
    * @param farewell why this is the last that is heard of the agent; empty if it is not. Older
    *     managers pass over it.
+   * @param shutdown whether it stops because its machine does. More reports follow. Older managers
+   *     see only the farewell
    */
-  record Statuses(boolean full, List<TaskStatusUpdate> updates, Optional<Farewell> farewell)
+  record Statuses(
+      boolean full,
+      List<TaskStatusUpdate> updates,
+      Optional<Farewell> farewell,
+      Optional<Boolean> shutdown)
       implements AgentMessage {
     public Statuses {
       updates = Copies.of(updates);
     }
 
+    public Statuses(boolean full, List<TaskStatusUpdate> updates, Optional<Farewell> farewell) {
+      this(full, updates, farewell, Optional.empty());
+    }
+
     /** Not the last. */
     public Statuses(boolean full, List<TaskStatusUpdate> updates) {
       this(full, updates, Optional.empty());
+    }
+
+    public Statuses announcingShutdown() {
+      return new Statuses(full, updates, Optional.of(Farewell.STOPPING), Optional.of(true));
     }
   }
 }

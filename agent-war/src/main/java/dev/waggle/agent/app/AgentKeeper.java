@@ -80,6 +80,13 @@ final class AgentKeeper implements AutoCloseable {
     }
   }
 
+  /** The machine shuts down. Blocks until the tasks are handed over, for a limited time. */
+  void handOver() {
+    if (ports.condition().current().member()) {
+      current().handOver();
+    }
+  }
+
   /** Ends the agent; the containers run on. */
   @Override
   public void close() {

@@ -79,6 +79,7 @@ final class AgentLoop
   private final ImageCleaner images;
   private final VolumeRunner volumes;
   private final EpochChoice epochs;
+  private final MachineShutdown shutdown = new MachineShutdown();
   private final Thread thread = Threads.daemon("waggle-agent", this::run);
   private Optional<Member> member = Optional.empty();
   private Optional<Link> link = Optional.empty();
@@ -129,6 +130,10 @@ final class AgentLoop
 
   void start() {
     thread.start();
+  }
+
+  void handOver() {
+    shutdown.await(nowMillis());
   }
 
   /** Ends the agent; the containers run on. */
@@ -198,6 +203,7 @@ final class AgentLoop
     perform(epochs.steer(member.map(Member::identity), now()));
     flush();
     engine.tick(nowMillis(), tasks);
+    shutdown.step(tasks, swarm, engine.trouble().isEmpty(), nowMillis());
     swarm.report(tasks);
     Map<TaskId, LocalTask> all = tasks.tasks();
     ports.meter().measure(all.values(), swarm::measured);
@@ -304,7 +310,7 @@ final class AgentLoop
     Optional<String> notReady =
         effects.trouble().or(engine::trouble).or(runner::trouble).or(ports.condition()::deadPart);
     NodeFaults faults = engine.absence().faults(ports.networks().broken(), nowMillis());
-    ports.networks().blind(faults.engineAway());
+    ports.networks().blind(faults.engineAway() || shutdown.hasBegun());
     if (knowsMembership) {
       ports
           .networks()

@@ -30,6 +30,7 @@ import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.lease.Tenants;
 import dev.waggle.agent.core.network.DataPlane;
 import dev.waggle.agent.core.usage.Gauges;
+import dev.waggle.agent.os.SystemShutdown;
 import dev.waggle.dispatch.data.DataFrame;
 import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.dispatch.logs.LogQuestion;
@@ -182,6 +183,9 @@ public class AgentWiring {
                     .map(at -> new EngineStorage(at, new EnginePlugins(at)))));
     agent = Optional.of(started);
     started.start();
+    if (!Hosting.shared()) {
+      SystemShutdown.before(started::handOver);
+    }
   }
 
   private static <T> T guarded(Class<T> type, T annotated) {

@@ -119,6 +119,10 @@ final class SwarmLink implements AutoCloseable {
     this.random = random;
   }
 
+  StatusReporter reporter() {
+    return reporter;
+  }
+
   boolean hasSession() {
     return current.isPresent();
   }

@@ -427,6 +427,24 @@ class AgentLoopTest {
     assertThat(farewells()).endsWith(Farewell.LEAVING);
   }
 
+  @Test
+  void at_a_shutdown_the_node_stays_until_it_has_reported_the_stops_that_the_leader_wants()
+      throws IOException {
+    join();
+    awaitSession(1);
+    String slow = "trap 'sleep 4; exit' TERM; sleep 100 & wait";
+    say(task(1, TaskState.RUNNING, slow), task(2, TaskState.RUNNING, "sleep 100"));
+    awaitReport(id(1), TaskState.RUNNING);
+    awaitReport(id(2), TaskState.RUNNING);
+    say(task(1, TaskState.SHUTDOWN, slow), task(2, TaskState.RUNNING, "sleep 100"));
+
+    loop.handOver();
+
+    assertThat(manager.reports).anyMatch(report -> report.shutdown().orElse(false));
+    assertThat(reported(id(1)).map(TaskStatus::state)).contains(TaskState.SHUTDOWN);
+    assertThat(engine.runningOf(NODE)).containsOnlyKeys(id(2));
+  }
+
   /** An interrupt closes the file that its thread reads or writes. */
   @Test
   void a_stop_that_breaks_off_the_agents_work_is_told_all_the_same() throws IOException {

@@ -123,7 +123,9 @@ class OverlayShutdownIT {
             });
 
     assertThat(lost).filteredOn(reply -> reply.began().isAfter(noticed.get())).isEmpty();
-    assertThat(swarm.docker("service ps --no-trunc web")).contains(ExitWords.SHUT_DOWN);
+    if (held) { // else the node may be Down first
+      assertThat(swarm.docker("service ps --no-trunc web")).contains(ExitWords.SHUT_DOWN);
+    }
   }
 
   /** Host 1 is the only manager. */

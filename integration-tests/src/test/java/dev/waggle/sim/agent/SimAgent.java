@@ -7,6 +7,7 @@ import dev.waggle.agent.core.node.EngineAbsence;
 import dev.waggle.agent.core.node.EpochSteering;
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.node.Tick;
+import dev.waggle.agent.core.session.Handover;
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.StepOutcome;
@@ -53,6 +54,7 @@ public final class SimAgent {
   private final EngineAbsence absence = new EngineAbsence();
   private final EpochSteering steering;
   private boolean left;
+  private boolean shutsDown;
 
   public SimAgent(Simulation world, SimHost host) {
     this.world = world;
@@ -93,7 +95,7 @@ public final class SimAgent {
               .filter(task -> task.withdrawn() || task.state().isTerminal())
               .map(task -> task.id().value())
               .collect(Collectors.toSet()),
-          faults.engineAway());
+          faults.engineAway() || shutsDown);
     }
     return faults;
   }
@@ -226,6 +228,24 @@ public final class SimAgent {
   /** Its process is told to stop; {@code known} when the managers know. */
   public void stop(Runnable known) {
     session.farewell(Farewell.STOPPING, known);
+  }
+
+  /** Its machine shuts down; {@code over} when the process may end. */
+  public void handOver(Runnable over) {
+    shutsDown = true;
+    faults(); // which corrects its table
+    handOver(new Handover(host.millis()), over);
+  }
+
+  private void handOver(Handover handover, Runnable over) {
+    handover
+        .step(tasks, session.reporter(), table.rows(), host.engine().answers(), host.millis())
+        .ifPresentOrElse(
+            end -> over.run(),
+            () -> {
+              session.report();
+              host.later(ANSWER_TAKES, () -> handOver(handover, over));
+            });
   }
 
   /** Its node leaves the swarm by itself. */

@@ -374,6 +374,10 @@ final class SimSession {
 
   // --- reports
 
+  StatusReporter reporter() {
+    return reporter;
+  }
+
   /** Sends what is due, and comes back when more is. */
   void report() {
     reporter

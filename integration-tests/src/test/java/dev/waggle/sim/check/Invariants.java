@@ -210,13 +210,13 @@ public final class Invariants {
   /**
    * Of one slot and one spec, no more tasks are ever made than first was asked for and its policy
    * then allows, however often the leader changes. Only where the policy counts the whole life. A
-   * task of the rebalancer is no attempt.
+   * task of the rebalancer or of a handover is no attempt.
    */
   private void checkAttempts(Task task) {
     Service service = task.serviceId().flatMap(newest.services()::get).orElseThrow();
     RestartPolicy policy = service.spec().taskTemplateOrEmpty().restartOrDefault();
     long most = policy.maxAttemptsOrZero();
-    if (most == 0 || !policy.windowOrZero().isZero()) {
+    if (most == 0 || task.bookkeeping().handover().isPresent() || !policy.windowOrZero().isZero()) {
       return;
     }
     String slot =

@@ -23,6 +23,21 @@ public final class Trouble {
     host.powerOn();
   }
 
+  /** An orderly poweroff. It begins now, and ends with the node's process. */
+  public void shutDown(SimHost host) {
+    world.trace().line(host.name(), "shuts down");
+    host.agent().ifPresentOrElse(agent -> agent.handOver(host::killProcess), host::killProcess);
+    powerOffAfter(host, host.life());
+  }
+
+  private void powerOffAfter(SimHost host, long life) {
+    if (host.life() == life && host.isUp()) {
+      world.queue().after(50, () -> powerOffAfter(host, life));
+    } else {
+      powerOff(host);
+    }
+  }
+
   public void pauseManagers(long millis) {
     world.faults().happened(Fault.MANAGERS_PAUSED);
     world.voters().forEach(voter -> voter.pause(millis));

@@ -133,6 +133,7 @@ public final class TaskFixture implements Clusters.Part {
             Optional.empty(),
             Optional.empty(),
             OptionalLong.empty(),
+            Optional.empty(),
             Optional.empty());
     return new Task(
         Clusters.taskId(name),

@@ -112,6 +112,7 @@ public record Task(
    * @param move present if a move made it
    * @param failures of the tasks right before it in its slot
    * @param startedAtMillis when it began to run; noted only once a later status is applied
+   * @param handover present if its predecessor was stopped for a shutdown of its machine
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -126,7 +127,8 @@ public record Task(
       Optional<TaskMove> move,
       Optional<Failures> failures,
       OptionalLong startedAtMillis,
-      Optional<DataHint> data)
+      Optional<DataHint> data,
+      Optional<Boolean> handover)
       implements TaskBookkeepingBuilder.With {
     /** Of a task that was made now and waits for nothing. */
     public static Bookkeeping of(long specVersion, long nowMillis) {
@@ -142,6 +144,7 @@ public record Task(
           Optional.empty(),
           Optional.empty(),
           OptionalLong.empty(),
+          Optional.empty(),
           Optional.empty());
     }
 

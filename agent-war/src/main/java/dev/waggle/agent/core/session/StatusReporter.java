@@ -26,6 +26,8 @@ public final class StatusReporter {
 
   private boolean open;
   private boolean allDue;
+  private boolean shutsDown;
+  private boolean announced;
   private Optional<Statuses> underWay = Optional.empty();
   private long notBeforeMillis;
 
@@ -36,8 +38,20 @@ public final class StatusReporter {
   public void opened(long nowMillis) {
     open = true;
     allDue = true;
+    announced = false;
     underWay = Optional.empty();
     notBeforeMillis = nowMillis;
+  }
+
+  /** From now on each report says that the machine shuts down: a new session makes a node Ready. */
+  void announceShutdown() {
+    allDue |= !shutsDown;
+    shutsDown = true;
+  }
+
+  /** Whether the leader of the last session has committed that. */
+  boolean hasAnnounced() {
+    return announced;
   }
 
   /** The session is over. */
@@ -60,7 +74,8 @@ public final class StatusReporter {
     if (due.isEmpty() || nowMillis < due.getAsLong()) {
       return Optional.empty();
     }
-    underWay = Optional.of(new Statuses(allDue, allDue ? all(tasks) : tasks.outbox().batch(BATCH)));
+    Statuses said = new Statuses(allDue, allDue ? all(tasks) : tasks.outbox().batch(BATCH));
+    underWay = Optional.of(shutsDown ? said.announcingShutdown() : said);
     allDue = false;
     return underWay;
   }
@@ -82,6 +97,7 @@ public final class StatusReporter {
       return; // the answer to a report of an earlier session, which may have said the same
     }
     underWay = Optional.empty();
+    announced |= taken && sent.shutdown().isPresent();
     if (!taken) {
       allDue |= sent.full();
       notBeforeMillis = nowMillis + RETRY_MILLIS;

@@ -163,6 +163,26 @@ class NetworkKeeperTest {
   }
 
   @Test
+  void an_exit_that_the_engine_does_not_explain_is_told_to_all_balancers_and_can_be_taken_back() {
+    inEffect();
+    coordinator.blind(true);
+
+    coordinator.node(SELF, true, List.of(web()), Set.of(WEB));
+    await()
+        .atMost(BUDGET)
+        .until(
+            () ->
+                coordinator
+                    .report()
+                    .filter(said -> said.stopping().contains(WEB.value()))
+                    .isPresent());
+
+    coordinator.blind(false);
+    coordinator.node(SELF, true, List.of(web()), Set.of());
+    await().atMost(BUDGET).until(() -> inKernel.equals(Optional.of(Shop.TABLE)));
+  }
+
+  @Test
   void the_table_holds_through_a_restart_without_a_leader() throws IOException {
     inEffect();
     stop();

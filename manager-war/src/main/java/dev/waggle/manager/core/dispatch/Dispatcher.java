@@ -193,7 +193,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       if (!sessions.isCurrent(node, session)) {
         return Verdict.refused(Rejection.invalidArgument("session invalid"));
       }
-      statuses.farewell().ifPresent(said -> NodeDeparture.take(draft, node, said, context));
+      NodeDeparture.take(draft, node, statuses, context);
       return StatusIngest.take(draft, node, statuses.updates(), context, budget, postponed);
     };
   }

@@ -1,11 +1,13 @@
 package dev.waggle.manager.core.dispatch;
 
+import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.Farewell;
 import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Writes that a node is away: by its own word, or by the leader's judgement. */
@@ -16,11 +18,15 @@ public final class NodeDeparture {
    * One that only stops keeps its tasks: it is {@code Disconnected}, a state that older managers
    * know, too, and treat as any node that they do not hear.
    */
-  static void take(Draft draft, NodeId node, Farewell said, DecisionContext context) {
-    if (said == Farewell.LEAVING) {
+  static void take(Draft draft, NodeId node, AgentMessage.Statuses said, DecisionContext context) {
+    if (said.farewell().equals(Optional.of(Farewell.LEAVING))) {
       down(draft, node, NodeStanding.LEFT, context);
-    } else {
-      write(draft, node, NodeState.DISCONNECTED, "the node was stopped, its tasks run on", context);
+    } else if (said.farewell().isPresent() && !NodeStanding.shutsDown(draft.state(), node)) {
+      String reason =
+          said.shutdown().orElse(false)
+              ? NodeStanding.SHUTTING_DOWN
+              : "the node was stopped, its tasks run on";
+      write(draft, node, NodeState.DISCONNECTED, reason, context);
     }
   }
 

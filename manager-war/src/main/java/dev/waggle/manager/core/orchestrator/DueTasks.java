@@ -62,7 +62,9 @@ final class DueTasks {
   }
 
   private static Stream<Task> tasksLostBy(ClusterState state, NodeId node) {
-    return NodeStanding.losesTasks(state, node) ? state.tasksOn(node).stream() : Stream.of();
+    return NodeStanding.losesTasks(state, node) || NodeStanding.shutsDown(state, node)
+        ? state.tasksOn(node).stream()
+        : Stream.of();
   }
 
   private Optional<Service> concerned(ClusterState state, ServiceId id) {

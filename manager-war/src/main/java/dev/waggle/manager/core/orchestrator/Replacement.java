@@ -44,8 +44,7 @@ final class Replacement {
         && !DesiredState.isReached(task)
         && (task.state().isTerminal()
             ? !rule.mustRest(task, nowMillis)
-            : task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent()
-                && !state.isMovingAway(task));
+            : NodeStanding.mustLeave(state, task) && !state.isMovingAway(task));
   }
 
   /**
@@ -87,7 +86,12 @@ final class Replacement {
                     TaskDirt.isSameButForPlacement(
                         draft.state(), TaskFactory.inForce(service), old));
     Task.Bookkeeping handed =
-        created.bookkeeping().withTrial(inherited(old)).withFailures(failures);
+        created
+            .bookkeeping()
+            .withTrial(inherited(old))
+            .withFailures(failures)
+            .withHandover(
+                Optional.of(true).filter(any -> RestartRule.costsNoAttempt(draft.state(), old)));
     draft.put(condition.applyTo(created.withBookkeeping(handed)));
   }
 

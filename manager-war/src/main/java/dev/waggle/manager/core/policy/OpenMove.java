@@ -58,7 +58,7 @@ record OpenMove(ClusterState state, Service service, Task old, Task next) {
   }
 
   boolean isTargetGone() {
-    return next.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
+    return NodeStanding.mustLeave(state, next);
   }
 
   /** Why the new task will not run. */
@@ -67,7 +67,7 @@ record OpenMove(ClusterState state, Service service, Task old, Task next) {
       return Optional.of(UpdateFailure.ofTask(state, next));
     }
     if (isTargetGone()) {
-      return Optional.of("its new node is drained or Down");
+      return Optional.of("its new node is drained, shutting down or Down");
     }
     return next.status().err().filter(any -> next.state().isBefore(TaskState.ASSIGNED));
   }

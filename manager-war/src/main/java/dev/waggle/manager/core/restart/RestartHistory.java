@@ -11,7 +11,7 @@ import java.util.List;
  * The restarts of a slot, derived from the tasks that the slot still has: of those that were made
  * one after the other from one version of the spec, and of a job in one iteration, each but the
  * oldest is a restart. A task that a rollback made from an earlier version is a start, and so is
- * one that the rebalancer made. The reaper keeps enough of them.
+ * one that the rebalancer or a handover made. The reaper keeps enough of them.
  */
 record RestartHistory(List<Task> restarts) {
 
@@ -28,6 +28,7 @@ record RestartHistory(List<Task> restarts) {
         sameSpec.stream()
             .limit(Math.max(0, sameSpec.size() - 1))
             .filter(t -> t.bookkeeping().move().map(TaskMove::drain).orElse(true))
+            .filter(t -> t.bookkeeping().handover().isEmpty())
             .toList());
   }
 

@@ -50,7 +50,16 @@ public final class RestartRule {
           case ON_FAILURE -> task.state() != TaskState.COMPLETE;
           case ANY -> !DesiredState.isReached(task);
         };
-    return allowed && hasAttemptsLeft(policy, maxAttempts(state, task), task, slot, nowMillis);
+    return allowed
+        && (costsNoAttempt(state, task)
+            || hasAttemptsLeft(policy, maxAttempts(state, task), task, slot, nowMillis));
+  }
+
+  /** When machines reboot in turn, a slot may be handed over once for each of them. */
+  public static boolean costsNoAttempt(ClusterState state, Task task) {
+    return DesiredState.isWanted(task)
+        && !task.state().isTerminal()
+        && NodeStanding.isHandedOver(state, task);
   }
 
   /** How often the task's slot is tried again; 0 for no limit. */
@@ -97,7 +106,7 @@ public final class RestartRule {
 
   /**
    * When the successor of {@code old} may start. No delay of the policy when the node is to blame:
-   * drained, Down or removed.
+   * drained, shutting down, Down or removed.
    *
    * @param slot the tasks of the slot, {@code old} among them and already desired to stop
    */
@@ -130,12 +139,7 @@ public final class RestartRule {
   }
 
   private static long delayMillis(ClusterState state, Task old) {
-    boolean nodeIsToBlame =
-        old.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
-    if (nodeIsToBlame) {
-      return 0;
-    }
-    return delayOf(state, old).toMillis();
+    return NodeStanding.mustLeave(state, old) ? 0 : delayOf(state, old).toMillis();
   }
 
   static Duration delayOf(ClusterState state, Task task) {

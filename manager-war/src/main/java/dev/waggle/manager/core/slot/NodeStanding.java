@@ -4,6 +4,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import java.util.Optional;
@@ -24,6 +25,9 @@ public final class NodeStanding {
 
   /** Stored, too: the node has had no session since the swarm was restored from a backup. */
   public static final String AWAITED = "the swarm was restored, and waits for this node to rejoin";
+
+  /** Stored, too: the node has announced a reboot or a poweroff, and still reports. */
+  public static final String SHUTTING_DOWN = "the machine is shutting down";
 
   private NodeStanding() {}
 
@@ -80,5 +84,34 @@ public final class NodeStanding {
             .get(node)
             .filter(found -> found.spec().availabilityOrDefault() == Availability.DRAIN)
             .isPresent();
+  }
+
+  public static boolean shutsDown(ClusterState state, NodeId node) {
+    return state
+        .nodes()
+        .get(node)
+        .flatMap(found -> found.status().message())
+        .filter(SHUTTING_DOWN::equals)
+        .isPresent();
+  }
+
+  /** Whether the task must be replaced because of its node. */
+  public static boolean mustLeave(ClusterState state, Task task) {
+    return task.nodeId().filter(node -> losesTasks(state, node)).isPresent()
+        || isHandedOver(state, task);
+  }
+
+  /**
+   * Whether its machine shuts down, and it can run elsewhere. One with local data stays, pinned or
+   * not: the machine may be back before it is Down, as when it is the only manager.
+   */
+  public static boolean isHandedOver(ClusterState state, Task task) {
+    if (task.nodeId().filter(node -> shutsDown(state, node)).isEmpty()) {
+      return false;
+    }
+    TaskData data = new TaskData(state, task);
+    return data.service().filter(Place::isOnNodes).isEmpty()
+        && !data.isSoleWriter()
+        && (data.mounted().isEmpty() || TaskData.ignoresPins(data.policies()));
   }
 }

@@ -90,8 +90,7 @@ record Trials(
   }
 
   private static boolean hadToGo(ClusterState state, Task task) {
-    return RestartRule.wasEvicted(task)
-        || task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
+    return RestartRule.wasEvicted(task) || NodeStanding.mustLeave(state, task);
   }
 
   private static Trial trialOf(Task task) {

@@ -1,0 +1,62 @@
+package dev.waggle.agent.app;
+
+import dev.waggle.agent.core.node.NodeTasks;
+import dev.waggle.agent.core.session.Handover;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** Holds up the end of the process while the loop does the {@link Handover}. Thread-safe. */
+final class MachineShutdown {
+  private static final Logger LOG = System.getLogger(MachineShutdown.class.getName());
+
+  /** For a loop that hangs or has failed. */
+  private static final long LIMIT_MILLIS = Handover.LIMIT_MILLIS + 2_000;
+
+  private final CountDownLatch over = new CountDownLatch(1);
+  private volatile Optional<Handover> handover = Optional.empty();
+
+  /** Begins the handover, and blocks until its end. */
+  void await(long nowMillis) {
+    LOG.log(Level.INFO, "the machine shuts down: handing over its tasks");
+    handover = Optional.of(new Handover(nowMillis));
+    try {
+      if (!over.await(LIMIT_MILLIS, TimeUnit.MILLISECONDS)) {
+        incomplete("the agent makes no progress");
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  boolean hasBegun() {
+    return handover.isPresent();
+  }
+
+  /** On the loop's thread. */
+  void step(NodeTasks tasks, SwarmLink swarm, boolean engineAnswers, long nowMillis) {
+    handover
+        .filter(any -> over.getCount() > 0)
+        .flatMap(
+            own -> own.step(tasks, swarm.reporter(), swarm.heldTable(), engineAnswers, nowMillis))
+        .ifPresent(this::end);
+  }
+
+  private void end(Handover.End end) {
+    switch (end) {
+      case DONE -> LOG.log(Level.INFO, "the tasks are handed over");
+      case NO_LEADER -> incomplete("no leader answers");
+      case TASKS_STILL_STOP -> incomplete("some tasks have not stopped");
+    }
+    over.countDown();
+  }
+
+  private static void incomplete(String why) {
+    LOG.log(
+        Level.WARNING,
+        "the handover is incomplete: {0}; the remaining tasks are replaced when this node is Down or back",
+        why);
+  }
+}

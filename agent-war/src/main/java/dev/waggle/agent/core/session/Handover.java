@@ -1,0 +1,83 @@
+package dev.waggle.agent.core.session;
+
+import dev.waggle.agent.core.node.NodeTasks;
+import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.model.id.ServiceId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How long a node stays when its machine shuts down. It announces that, and the leader says which
+ * tasks stop. The node stops none on its own: what is left ends with the engine. Confined to the
+ * thread of its owner.
+ */
+public final class Handover {
+  /** As long as systemd gives the engine. TimeoutStopSec in waggle.service must be longer. */
+  public static final long LIMIT_MILLIS = 90_000;
+
+  /** For the leader's orders to arrive, and all load balancers to follow. */
+  private static final long SETTLE_MILLIS = 3_000;
+
+  private static final long FOR_A_LEADER_MILLIS = 10_000;
+
+  /** A successor gets traffic only through a leader, and the quorum may go with this node. */
+  private static final long FOR_SUCCESSORS_MILLIS = 20_000;
+
+  private final long begunMillis;
+  private final Set<ServiceId> moved = new HashSet<>();
+  private long busyMillis;
+  private boolean announced;
+
+  /** How it has ended. */
+  public enum End {
+    DONE,
+    NO_LEADER,
+    TASKS_STILL_STOP
+  }
+
+  public Handover(long nowMillis) {
+    begunMillis = nowMillis;
+    busyMillis = nowMillis;
+  }
+
+  /** To be called with each change, and each second. Empty while the node must stay. */
+  public Optional<End> step(
+      NodeTasks tasks,
+      StatusReporter reporter,
+      NetworkTable table,
+      boolean engineAnswers,
+      long nowMillis) {
+    reporter.announceShutdown();
+    List<LocalTask> stopping =
+        tasks.tasks().values().stream()
+            .filter(task -> task.mustStop() && !task.state().isTerminal())
+            .toList();
+    stopping.forEach(task -> task.assigned().task().serviceId().ifPresent(moved::add));
+    if ((!stopping.isEmpty() && engineAnswers) || (reporter.hasAnnounced() && !announced)) {
+      busyMillis = nowMillis;
+    }
+    announced = reporter.hasAnnounced();
+    boolean reported = announced && tasks.outbox().dueMillis().isEmpty();
+    long wait =
+        Math.max(
+            reported ? SETTLE_MILLIS : FOR_A_LEADER_MILLIS,
+            successorStarts(table) ? FOR_SUCCESSORS_MILLIS : 0);
+    if (nowMillis - busyMillis < wait && nowMillis - begunMillis < LIMIT_MILLIS) {
+      return Optional.empty();
+    }
+    if (!stopping.isEmpty()) {
+      return Optional.of(End.TASKS_STILL_STOP);
+    }
+    return Optional.of(reported ? End.DONE : End.NO_LEADER);
+  }
+
+  private boolean successorStarts(NetworkTable table) {
+    return table.members().stream()
+        .filter(member -> member.duty() == MemberRow.Duty.COMING)
+        .anyMatch(member -> member.service().filter(moved::contains).isPresent());
+  }
+}
