@@ -96,7 +96,8 @@ final class EngineClients {
         new LocalHttp(Path.of(address().getPath())).get("/_ping", timeout);
       }
     } catch (SocketTimeoutException e) {
-      throw EngineFailure.temporary("the engine takes no connection: it stops, starts or hangs", e);
+      throw EngineFailure.temporary(
+          "the engine does not answer in time: it stops, starts or hangs", e);
     } catch (IOException e) {
       throw EngineAnswers.failure("", new UncheckedIOException(e));
     }
