@@ -203,7 +203,7 @@ final class AgentLoop
     perform(epochs.steer(member.map(Member::identity), now()));
     flush();
     engine.tick(nowMillis(), tasks);
-    shutdown.step(tasks, swarm, engine.trouble().isEmpty(), nowMillis());
+    shutdown.step(tasks, volumes.core(), swarm, engine.trouble().isEmpty(), nowMillis());
     swarm.report(tasks);
     Map<TaskId, LocalTask> all = tasks.tasks();
     ports.meter().measure(all.values(), swarm::measured);

@@ -170,6 +170,7 @@ final class EngineLink implements AutoCloseable {
           () -> engine.runningOf(current),
           running -> {
             tasks.doubtful(running).forEach(checks::check);
+            checks.unexplainedExits().forEach(checks::check);
             absence.listed(listener.nowMillis());
           },
           this::complain);

@@ -2,6 +2,7 @@ package dev.waggle.agent.app;
 
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.session.Handover;
+import dev.waggle.agent.core.volume.NodeVolumes;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
@@ -36,11 +37,18 @@ final class MachineShutdown {
   }
 
   /** On the loop's thread. */
-  void step(NodeTasks tasks, SwarmLink swarm, boolean engineAnswers, long nowMillis) {
+  void step(
+      NodeTasks tasks,
+      NodeVolumes volumes,
+      SwarmLink swarm,
+      boolean engineAnswers,
+      long nowMillis) {
     handover
         .filter(any -> over.getCount() > 0)
         .flatMap(
-            own -> own.step(tasks, swarm.reporter(), swarm.heldTable(), engineAnswers, nowMillis))
+            own ->
+                own.step(
+                    tasks, volumes, swarm.reporter(), swarm.heldTable(), engineAnswers, nowMillis))
         .ifPresent(this::end);
   }
 
@@ -48,7 +56,8 @@ final class MachineShutdown {
     switch (end) {
       case DONE -> LOG.log(Level.INFO, "the tasks are handed over");
       case NO_LEADER -> incomplete("no leader answers");
-      case TASKS_STILL_STOP -> incomplete("some tasks have not stopped");
+      case TASKS_STILL_STOP ->
+          incomplete("some tasks have not stopped, or their cluster volumes are still mounted");
     }
     over.countDown();
   }

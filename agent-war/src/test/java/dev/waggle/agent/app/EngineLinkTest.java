@@ -24,6 +24,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -161,6 +163,30 @@ class EngineLinkTest implements EngineLink.Listener {
         .atMost(BUDGET)
         .until(
             () -> {
+              turn();
+              return link.unexplainedExits().isEmpty();
+            });
+  }
+
+  @Test
+  void an_exit_whose_inspection_has_failed_is_inspected_again() {
+    watchAnEngineThatAnswers();
+    AtomicBoolean busy = new AtomicBoolean(true);
+    engine.duringInspect =
+        task -> {
+          if (task.equals(running.id()) && busy.getAndSet(false)) {
+            throw EngineFailure.temporary("busy");
+          }
+        };
+    engine.changes.exited(running.id());
+    turn();
+
+    AtomicLong now = new AtomicLong(LATER);
+    await()
+        .atMost(BUDGET)
+        .until(
+            () -> {
+              link.tick(now.addAndGet(LATER), tasks);
               turn();
               return link.unexplainedExits().isEmpty();
             });

@@ -43,6 +43,7 @@ final class WillingEngine implements Engine {
   final List<NodeId> watching = new CopyOnWriteArrayList<>();
   volatile Consumer<Runnable> duringWatch = broken -> {};
   volatile Runnable beforeDescribe = () -> {};
+  volatile Consumer<TaskId> duringInspect = task -> {};
   volatile Runnable duringPing = () -> {};
   volatile Changes changes = task -> {};
   volatile Runnable beforeStart = () -> {};
@@ -110,6 +111,7 @@ final class WillingEngine implements Engine {
   @Override
   public Optional<ContainerView> inspect(TaskRef task) {
     inspected.add(task.task());
+    duringInspect.accept(task.task());
     return started.contains(task.task())
         ? Optional.of(ContainerView.running(task.task().value(), 1))
         : Optional.empty();

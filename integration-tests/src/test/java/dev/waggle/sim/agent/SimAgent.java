@@ -239,7 +239,13 @@ public final class SimAgent {
 
   private void handOver(Handover handover, Runnable over) {
     handover
-        .step(tasks, session.reporter(), table.rows(), host.engine().answers(), host.millis())
+        .step(
+            tasks,
+            volumes.core(),
+            session.reporter(),
+            table.rows(),
+            host.engine().answers(),
+            host.millis())
         .ifPresentOrElse(
             end -> over.run(),
             () -> {

@@ -2,6 +2,7 @@ package dev.waggle.agent.core.session;
 
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.task.LocalTask;
+import dev.waggle.agent.core.volume.NodeVolumes;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.ServiceId;
@@ -47,6 +48,7 @@ public final class Handover {
   /** To be called with each change, and each second. Empty while the node must stay. */
   public Optional<End> step(
       NodeTasks tasks,
+      NodeVolumes volumes,
       StatusReporter reporter,
       NetworkTable table,
       boolean engineAnswers,
@@ -57,7 +59,8 @@ public final class Handover {
             .filter(task -> task.mustStop() && !task.state().isTerminal())
             .toList();
     stopping.forEach(task -> task.assigned().task().serviceId().ifPresent(moved::add));
-    if ((!stopping.isEmpty() && engineAnswers) || (reporter.hasAnnounced() && !announced)) {
+    boolean stops = !stopping.isEmpty() || volumes.owesUnmount();
+    if ((stops && engineAnswers) || (reporter.hasAnnounced() && !announced)) {
       busyMillis = nowMillis;
     }
     announced = reporter.hasAnnounced();
@@ -69,7 +72,7 @@ public final class Handover {
     if (nowMillis - busyMillis < wait && nowMillis - begunMillis < LIMIT_MILLIS) {
       return Optional.empty();
     }
-    if (!stopping.isEmpty()) {
+    if (stops) {
       return Optional.of(End.TASKS_STILL_STOP);
     }
     return Optional.of(reported ? End.DONE : End.NO_LEADER);

@@ -73,6 +73,12 @@ public final class NodeVolumes {
     return orders.isEmpty() && notes.isEmpty() && saved.isEmpty();
   }
 
+  /** Whether the leader awaits an unmount here, before which no other node may get that volume. */
+  public boolean owesUnmount() {
+    return orders.stream()
+        .anyMatch(order -> order.action() == Action.UNMOUNT || order.action() == Action.CONFIRM);
+  }
+
   public void sessionStarted(long now) {
     ofThisSession = false;
     heardMillis = now;

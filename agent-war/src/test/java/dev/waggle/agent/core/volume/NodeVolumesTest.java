@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.assign.AssignedWork;
+import dev.waggle.agent.core.node.NodeTasks;
+import dev.waggle.agent.core.session.Handover;
+import dev.waggle.agent.core.session.StatusReporter;
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.TaskAction;
 import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.dispatch.volume.VolumeOrder.Action;
 import dev.waggle.dispatch.volume.VolumeOutcome;
@@ -23,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -138,6 +143,19 @@ class NodeVolumesTest {
         .endsWith("must be unmounted first: busy");
     assertThat(calls(1_000)).containsExactly(Action.UNMOUNT);
     assertThat(calls(1_000)).containsExactly(Action.MOUNT);
+  }
+
+  @Test
+  void a_machine_that_shuts_down_waits_until_the_leader_knows_of_the_unmount() {
+    Handover handover = new Handover(0);
+    NodeTasks none = new NodeTasks(Optional.empty(), List.of());
+    LongFunction<Optional<Handover.End>> at =
+        now -> handover.step(none, volumes, new StatusReporter(), NetworkTable.EMPTY, true, now);
+
+    order(2, Action.UNMOUNT);
+    assertThat(at.apply(30_000)).isEmpty();
+    order(2);
+    assertThat(at.apply(60_000)).isPresent();
   }
 
   private void order(long term, Action... actions) {

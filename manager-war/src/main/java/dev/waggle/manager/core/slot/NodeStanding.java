@@ -4,9 +4,15 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
 import java.util.Optional;
 
 /**
@@ -103,15 +109,32 @@ public final class NodeStanding {
 
   /**
    * Whether its machine shuts down, and it can run elsewhere. One with local data stays, pinned or
-   * not: the machine may be back before it is Down, as when it is the only manager.
+   * not: the machine may be back before it is Down, as when it is the only manager. So does one
+   * that would get no successor.
    */
   public static boolean isHandedOver(ClusterState state, Task task) {
     if (task.nodeId().filter(node -> shutsDown(state, node)).isEmpty()) {
       return false;
     }
     TaskData data = new TaskData(state, task);
+    TaskSpec spec = state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
+    // With its container a node reports the image's volumes.
+    boolean knowsVolumes =
+        task.status().containerStatus().filter(own -> !own.containerId().isEmpty()).isPresent();
+    boolean hasData =
+        (!knowsVolumes && data.isSoleWriter())
+            || !data.mounted().isEmpty()
+            || spec.containerOrEmpty().mountsOrEmpty().stream().anyMatch(NodeStanding::mayHoldData);
     return data.service().filter(Place::isOnNodes).isEmpty()
-        && !data.isSoleWriter()
-        && (data.mounted().isEmpty() || TaskData.ignoresPins(data.policies()));
+        && spec.restartOrDefault().conditionOrDefault() != RestartCondition.NONE
+        && (!hasData || TaskData.ignoresPins(data.policies()));
+  }
+
+  /** Also of the kinds that cannot be pinned. */
+  private static boolean mayHoldData(Mount mount) {
+    String source = mount.source().orElse("");
+    return mount.kind().equals(Optional.of(MountType.BIND))
+        ? !mount.readOnly().orElse(false) && !source.endsWith(".sock")
+        : LocalVolumes.isOfPlugin(mount) || (LocalVolumes.isLocal(mount) && source.contains("{{"));
   }
 }

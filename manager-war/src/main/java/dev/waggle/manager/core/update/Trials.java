@@ -90,7 +90,8 @@ record Trials(
   }
 
   private static boolean hadToGo(ClusterState state, Task task) {
-    return RestartRule.wasEvicted(task) || NodeStanding.mustLeave(state, task);
+    return RestartRule.wasEvicted(task)
+        || task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
   }
 
   private static Trial trialOf(Task task) {
