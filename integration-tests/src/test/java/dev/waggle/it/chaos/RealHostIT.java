@@ -138,17 +138,12 @@ class RealHostIT {
 
   @Test
   @Order(5)
-  void a_restart_of_nftables_keeps_the_engines_rules() {
+  void a_restart_of_nftables_keeps_the_engines_rules() throws IOException {
     String rules = "iptables -t nat -S DOCKER; iptables -S DOCKER-USER";
     String before = guest.run(rules);
 
-    guest.run(
-        """
-        sed -i '/^flush ruleset/d' /etc/nftables.conf
-        mkdir -p /etc/systemd/system/nftables.service.d
-        printf '[Service]\\nExecStop=\\n' >/etc/systemd/system/nftables.service.d/keep.conf
-        systemctl daemon-reload; systemctl enable --now nftables; systemctl restart nftables
-        """);
+    guest.run(documented("networking.md", "sed -i '/^flush ruleset/d'"));
+    guest.run("systemctl start nftables; systemctl restart nftables");
 
     assertThat(guest.run(rules)).isEqualTo(before);
     assertNoneLost();

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 final class HostRules {
   /** Translates the source to the gateway of the outgoing bridge. */
-  static final String AS_GATEWAY = "snat to oifname map @gateway";
+  static final String AS_GATEWAY = "snat to oifname map @gateways";
 
   static final String ENTER = "meta mark set meta mark | " + Marks.OVERLAY;
 
@@ -36,7 +36,9 @@ final class HostRules {
    */
   void gateways(RuleTable arp, Optional<String> source) {
     String type = "type ifname : ipv4_addr";
-    BiConsumer<String, String> gateway = ip.map("gateway", type).andThen(arp.map("gateway", type));
+    // Not "gateway": nft reads that as a keyword in a saved file that rejects with ICMPv6 earlier.
+    BiConsumer<String, String> gateway =
+        ip.map("gateways", type).andThen(arp.map("gateways", type));
     Consumer<String> gates = ip.set("gates", "type ifname . ipv4_addr");
     Consumer<String> bridges = ip.set("bridges", "type ifname");
     for (NetworkRow network : plan.networks()) {
@@ -45,7 +47,7 @@ final class HostRules {
       bridges.accept(device(network.id()));
     }
     arp.rules("in", "iifname " + ANY_BRIDGE + " meta mark set " + Marks.OVERLAY);
-    arp.rules("out", "arp operation request arp saddr ip set oifname map @gateway");
+    arp.rules("out", "arp operation request arp saddr ip set oifname map @gateways");
     ip.rules(
         "pre",
         "iifname . ip daddr @gates meta l4proto . th dport vmap @ports",

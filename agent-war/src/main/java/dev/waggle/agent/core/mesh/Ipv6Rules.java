@@ -65,7 +65,7 @@ final class Ipv6Rules {
 
   private void ownMembers(RuleTable bridge) {
     Consumer<String> self = ip6.set("self", "type ipv6_addr . ipv6_addr");
-    BiConsumer<String, String> gateway = ip6.map("gateway", "type ifname : ipv6_addr");
+    BiConsumer<String, String> gateway = ip6.map("gateways", "type ifname : ipv6_addr");
     for (DualStack network : networks) {
       gateway.accept(quoted(network.bridge()), network.pool().gateway());
       plan.own().stream()

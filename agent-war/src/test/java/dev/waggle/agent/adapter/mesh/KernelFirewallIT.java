@@ -88,6 +88,13 @@ class KernelFirewallIT {
   }
 
   @Test
+  void what_is_saved_loads_after_a_reject_as_firewalld_has_it() {
+    String table = "table inet own { chain c { reject with icmpv6 addr-unreachable; }; }";
+
+    sh("(echo '" + table + "'; nft list ruleset) | unshare --net nft -f -");
+  }
+
+  @Test
   void a_table_that_iptables_cannot_read_is_named_with_its_remedy() {
     sh("nft add rule ip filter FORWARD ct state new numgen inc mod 2 0 counter");
 
