@@ -132,15 +132,35 @@ public record FirewallLines(List<String> found) {
     int last = beforePolicy(wanted, behindJumps);
     wanted.addAll(last, fromTasks(projects));
     wanted.addAll(hasEngine() ? behindJumps : last, crossing());
+    guardPorts(wanted, behindJumps);
     commands.addAll(arrange(FORWARD, wanted));
     return commands;
+  }
+
+  /**
+   * An engine deletes its jump to {@code DOCKER-USER} before it inserts it again. So published
+   * ports take our own jump first, and are accepted at once: a rate limit must not count them
+   * twice.
+   */
+  private void guardPorts(List<String> wanted, int behindJumps) {
+    int user = wanted.indexOf(TO_USER);
+    if (user >= 0
+        && hasEngine()
+        && hasUserRules()
+        && wanted.subList(user + 1, behindJumps).stream().allMatch(FirewallLines::entersEngine)) {
+      String rule = "-A FORWARD " + TO_BRIDGES + TRANSLATED + OURS;
+      wanted.addAll(user, List.of(rule + USER, rule + "ACCEPT"));
+    }
+  }
+
+  private boolean hasUserRules() {
+    return foreign(USER).stream().anyMatch(rule -> !rule.endsWith(" -j RETURN"));
   }
 
   private List<String> crossing() {
     List<String> rules = lines(FORWARD, CROSSING, "ACCEPT");
     // A flush of FORWARD has taken the engine's jump, and left the operator's rules.
-    if (found.stream().noneMatch(FirewallLines::entersUser)
-        && foreign(USER).stream().anyMatch(rule -> !rule.endsWith(" -j RETURN"))) {
+    if (found.stream().noneMatch(FirewallLines::entersUser) && hasUserRules()) {
       rules.addAll(0, lines(FORWARD, List.of(TO_BRIDGES, FROM_BRIDGES + " ! " + TO_BRIDGES), USER));
     }
     return rules;

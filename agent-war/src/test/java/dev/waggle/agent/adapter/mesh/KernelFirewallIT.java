@@ -54,6 +54,29 @@ class KernelFirewallIT {
   }
 
   @Test
+  void a_closed_port_stays_closed_while_the_engine_has_taken_its_jump_out() {
+    sh(CLOSE);
+    repair();
+
+    String before = sh("iptables -S FORWARD");
+    sh("iptables -D FORWARD -j DOCKER-USER");
+
+    onlyTheStrangerIsKeptOut();
+    sh("iptables -I FORWARD -j DOCKER-USER");
+    repair();
+    assertThat(sh("iptables -S FORWARD")).isEqualTo(before);
+  }
+
+  @Test
+  void a_rate_limit_of_the_operator_counts_a_connection_once() {
+    sh("iptables -I DOCKER-USER -i eth0 -p tcp --syn");
+    repair();
+
+    assertThat(world.peer("host9", "ask 10.71.0.1 8080")).startsWith("web");
+    assertThat(sh("iptables -v -S DOCKER-USER 1")).contains(" -c 1 ");
+  }
+
+  @Test
   void a_closed_port_is_not_reopened_after_a_flush_of_forward() {
     sh(CLOSE + "; iptables -A DOCKER-USER -d 10.71.0.109 -j DROP; iptables -F FORWARD");
     repair();

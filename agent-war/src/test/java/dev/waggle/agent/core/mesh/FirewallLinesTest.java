@@ -48,10 +48,24 @@ class FirewallLinesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-A FORWARD -j DROP", "-A DOCKER-USER -j DROP"})
+  @ValueSource(strings = {"-A FORWARD -j DROP", "-A DOCKER-USER -j RETURN"})
   void nothing_moves_them_ahead_of_the_jump_to_docker_user(String operators) {
     assertThat(keep(operators, "-A FORWARD -j DOCKER-USER", "-A FORWARD -j DOCKER-FORWARD"))
         .contains("-A FORWARD" + INTO)
+        .noneMatch(command -> command.startsWith("-I FORWARD"));
+  }
+
+  @Test
+  void published_ports_take_their_own_jump_first_unless_that_skips_a_rule_of_the_operator() {
+    String closing = "-A DOCKER-USER -j DROP";
+    String user = "-A FORWARD -j DOCKER-USER";
+    String engine = "-A FORWARD -j DOCKER-FORWARD";
+    String ports = " -o wb-+ -m conntrack --ctstate DNAT -m comment --comment waggle -j ";
+
+    assertThat(keep(closing, user, engine))
+        .filteredOn(command -> command.startsWith("-I FORWARD"))
+        .containsExactly("-I FORWARD 1" + ports + "DOCKER-USER", "-I FORWARD 2" + ports + "ACCEPT");
+    assertThat(keep(closing, user, "-A FORWARD -i eth0 -j DROP", engine))
         .noneMatch(command -> command.startsWith("-I FORWARD"));
   }
 
@@ -71,7 +85,7 @@ class FirewallLinesTest {
   }
 
   @Test
-  void their_own_jump_to_docker_user_lasts_only_while_the_engines_is_missing() {
+  void their_jump_for_all_packets_lasts_only_while_the_engines_is_missing() {
     String jump = " FORWARD -o wb-+ -m comment --comment waggle -j DOCKER-USER";
     String closing = "-A DOCKER-USER -i eth0 -j DROP";
 

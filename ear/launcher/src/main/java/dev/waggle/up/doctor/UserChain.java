@@ -64,6 +64,8 @@ final class UserChain {
     List<String> earlier = forward.stream().takeWhile(rule -> !rule.matches(JUMP)).toList();
     return earlier.size() < forward.size()
         && earlier.stream()
+            // What has taken the node's own jump may be accepted.
+            .filter(rule -> !earlier.contains(rule.replaceFirst("\\S+$", "DOCKER-USER")))
             .anyMatch(rule -> rule.matches(".* (-j DOCKER\\S*|--comment waggle -j ACCEPT)"));
   }
 

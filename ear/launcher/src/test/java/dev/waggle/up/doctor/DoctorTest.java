@@ -191,6 +191,8 @@ class DoctorTest {
     "-i eth0 -j DROP, FORWARD -j DOCKER, false, WARN firewall the engine does not jump",
     "-j DROP, FORWARD -j DOCKER-ISOLATION-STAGE-1;FORWARD -j DOCKER-USER, false, FAIL firewall FORWARD accepts",
     "-j DROP, FORWARD -j DOCKER-USER;FORWARD -j DOCKER-FORWARD, false, ok firewall",
+    "-j DROP, FORWARD --comment waggle -j DOCKER-USER;FORWARD --comment waggle -j ACCEPT;FORWARD -j DOCKER-USER, false, ok firewall",
+    "-j DROP, FORWARD --comment waggle -j ACCEPT;FORWARD -j DOCKER-USER, false, FAIL firewall FORWARD accepts",
     "-i eth0 -j DROP, FORWARD -j DOCKER-USER, true, WARN firewall the engine uses nftables",
   })
   void rules_in_docker_user_that_do_not_or_will_not_work_are_found(
