@@ -1,13 +1,14 @@
 package dev.waggle.agent.core.mesh;
 
+import static dev.waggle.agent.core.mesh.FilterTable.OURS;
+import static dev.waggle.agent.core.mesh.FilterTable.chainOf;
+import static dev.waggle.agent.core.mesh.FilterTable.deletion;
+import static dev.waggle.agent.core.mesh.FilterTable.isOurs;
+
 import dev.waggle.agent.core.network.Devices;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The rules of iptables that let the mesh through. They must beat the engine's isolation of bridges
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
  * @param found the table {@code filter}, as {@code iptables -S} prints it
  */
 public record FirewallLines(List<String> found) {
-  private static final String OURS = " -m comment --comment waggle -j ";
   private static final String FORWARD = "FORWARD";
   private static final String INPUT = "INPUT";
   private static final String USER = "DOCKER-USER";
@@ -52,12 +52,6 @@ public record FirewallLines(List<String> found) {
           TO_HOST + FROM_BRIDGES + " -p tcp -m tcp --dport 0",
           "-i " + Devices.TUNNELS + "+ -m conntrack --ctstate UNTRACKED");
 
-  /** A rule that matches every packet; the group is its target. */
-  private static final Pattern UNCONDITIONAL =
-      Pattern.compile(
-          "-A \\S+(?: -m comment --comment (?:\"(?:[^\"\\\\]|\\\\.)*+\"|[^\"\\s]\\S*))*"
-              + " -[jg] (\\S+)(?: --reject-with \\S+)?");
-
   /** Whether an engine's rules are in effect. */
   public boolean hasEngine() {
     return found.stream().anyMatch(FirewallLines::entersEngine);
@@ -69,7 +63,7 @@ public record FirewallLines(List<String> found) {
 
   /** Whether nobody has said what the host may forward. */
   public boolean forwardsAll() {
-    return !dropsByPolicy() && foreign(FORWARD).isEmpty();
+    return !dropsByPolicy() && table().foreign(FORWARD).isEmpty();
   }
 
   /**
@@ -92,16 +86,16 @@ public record FirewallLines(List<String> found) {
     List<String> engine = engineChains();
     for (String chain : engine) {
       // The engine inserts the rules of each new network at the head.
-      commands.addAll(place(chain, 0, lines(chain, CROSSING, "RETURN")));
+      commands.addAll(table().place(chain, 0, lines(chain, CROSSING, "RETURN")));
     }
     commands.addAll(forward(projects));
     // Under Docker no such packet meets INPUT. Still, what the operator inserts later stays ahead.
     List<String> accepted = lines(INPUT, input, "ACCEPT");
-    if (!ours(INPUT).equals(accepted)) {
-      commands.addAll(place(INPUT, aheadOfOurs(INPUT), accepted));
+    if (!table().ours(INPUT).equals(accepted)) {
+      commands.addAll(table().place(INPUT, table().aheadOfOurs(INPUT), accepted));
     }
     found.stream()
-        .filter(FirewallLines::isOurs)
+        .filter(FilterTable::isOurs)
         .filter(line -> !List.of(INPUT, FORWARD).contains(chainOf(line)))
         .filter(line -> !engine.contains(chainOf(line)))
         .forEach(line -> commands.add(deletion(line)));
@@ -110,12 +104,12 @@ public record FirewallLines(List<String> found) {
 
   /** Commands that delete all of ours. */
   public List<String> remove() {
-    return found.stream().filter(FirewallLines::isOurs).map(FirewallLines::deletion).toList();
+    return found.stream().filter(FilterTable::isOurs).map(FilterTable::deletion).toList();
   }
 
   private List<String> forward(List<String> projects) {
     List<String> commands = new ArrayList<>();
-    List<String> wanted = new ArrayList<>(foreign(FORWARD));
+    List<String> wanted = new ArrayList<>(table().foreign(FORWARD));
     int user = wanted.indexOf(TO_USER);
     if (user > 0 && wanted.subList(0, user).stream().anyMatch(FirewallLines::entersEngine)) {
       // An engine leaves it so after a reload of firewalld, and then accepts host ports first.
@@ -129,11 +123,11 @@ public record FirewallLines(List<String> found) {
             .mapToInt(rule -> wanted.indexOf(rule) + 1)
             .max()
             .orElse(0);
-    int last = beforePolicy(wanted, behindJumps);
+    int last = table().beforePolicy(wanted, behindJumps);
     wanted.addAll(last, fromTasks(projects));
     wanted.addAll(hasEngine() ? behindJumps : last, crossing());
     guardPorts(wanted, behindJumps);
-    commands.addAll(arrange(FORWARD, wanted));
+    commands.addAll(table().arrange(FORWARD, wanted));
     return commands;
   }
 
@@ -154,7 +148,7 @@ public record FirewallLines(List<String> found) {
   }
 
   private boolean hasUserRules() {
-    return foreign(USER).stream().anyMatch(rule -> !rule.endsWith(" -j RETURN"));
+    return table().foreign(USER).stream().anyMatch(rule -> !rule.endsWith(" -j RETURN"));
   }
 
   private List<String> crossing() {
@@ -178,82 +172,12 @@ public record FirewallLines(List<String> found) {
     return rules;
   }
 
-  /** How many rules come before one that refuses everything, which stands for the policy. */
-  private int beforePolicy(List<String> rules, int from) {
-    int count = from;
-    while (count < rules.size() && target(rules.get(count)).filter(this::refuses).isEmpty()) {
-      count++;
-    }
-    return count;
-  }
-
-  /** Whether it is a refusal or a chain that ends in one. The kernel allows no loop of jumps. */
-  private boolean refuses(String target) {
-    return List.of("DROP", "REJECT").contains(target)
-        || rules(target)
-            .flatMap(line -> target(line).stream())
-            .takeWhile(next -> !List.of("ACCEPT", "RETURN").contains(next))
-            .anyMatch(this::refuses);
-  }
-
-  /** Empty if the rule has a condition. */
-  private static Optional<String> target(String line) {
-    return Optional.of(UNCONDITIONAL.matcher(line))
-        .filter(Matcher::matches)
-        .map(rule -> rule.group(1));
-  }
-
-  /** How many foreign rules stand ahead of any of ours. */
-  private int aheadOfOurs(String chain) {
-    List<String> ours = ours(chain);
-    return ours.isEmpty()
-        ? 0
-        : rules(chain).toList().lastIndexOf(ours.get(ours.size() - 1)) + 1 - ours.size();
-  }
-
-  /** Makes these our only rules of a chain, behind so many foreign ones. */
-  private List<String> place(String chain, int behind, List<String> rules) {
-    List<String> wanted = new ArrayList<>(foreign(chain));
-    wanted.addAll(behind, rules);
-    return arrange(chain, wanted);
-  }
-
-  /** Puts our rules where they stand in the wanted chain. */
-  private List<String> arrange(String chain, List<String> wanted) {
-    if (wanted.equals(rules(chain).toList())) {
-      return List.of();
-    }
-    List<String> commands = new ArrayList<>();
-    ours(chain).forEach(line -> commands.add(deletion(line)));
-    for (int i = 0; i < wanted.size(); i++) {
-      String rule = wanted.get(i);
-      if (isOurs(rule)) {
-        // A number may be out of date when it is used: it is the last resort.
-        boolean last = wanted.stream().skip(i).allMatch(FirewallLines::isOurs);
-        commands.add(last ? rule : "-I " + chain + " " + (i + 1) + " " + rule.split(" ", 3)[2]);
-      }
-    }
-    return commands;
+  private FilterTable table() {
+    return new FilterTable(found);
   }
 
   private List<String> engineChains() {
     return ENGINE.stream().filter(chain -> found.contains("-N " + chain)).toList();
-  }
-
-  private Stream<String> rules(String chain) {
-    return found.stream().filter(line -> line.startsWith("-A " + chain + " "));
-  }
-
-  private List<String> ours(String chain) {
-    return rules(chain).filter(FirewallLines::isOurs).toList();
-  }
-
-  private List<String> foreign(String chain) {
-    return rules(chain).filter(line -> !isOurs(line)).toList();
-  }
-
-  private static boolean isOurs(String line) {
-    return line.contains(OURS);
   }
 
   private static boolean entersUser(String line) {
@@ -268,13 +192,5 @@ public record FirewallLines(List<String> found) {
     return matches.stream()
         .map(match -> "-A " + chain + " " + match + OURS + target)
         .collect(Collectors.toCollection(ArrayList::new));
-  }
-
-  private static String chainOf(String line) {
-    return line.split(" ", 3)[1];
-  }
-
-  private static String deletion(String line) {
-    return "-D" + line.substring("-A".length());
   }
 }
