@@ -1,6 +1,7 @@
 package dev.waggle.it.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.waggle.it.compat.Client;
 import dev.waggle.it.compat.Command;
@@ -72,8 +73,16 @@ final class StackUser implements AutoCloseable {
     tryDeploy(file, variables, false).required();
   }
 
+  /**
+   * A node reports the tasks that it stops, which may change its version between the command's two
+   * requests.
+   */
   void update(int host, String options) {
-    docker("node update " + options + " " + swarm.hosts().name(host));
+    String command = "node update " + options + " " + swarm.hosts().name(host);
+    await()
+        .until(
+            () -> client().docker(command), answer -> !answer.errors().contains("out of sequence"))
+        .required();
   }
 
   List<String> tasks(String services, String format) {
