@@ -236,9 +236,7 @@ public final class NodeVolumes {
   }
 
   private static boolean isComing(LocalTask task) {
-    return !task.withdrawn()
-        && task.state().isBefore(TaskState.RUNNING)
-        && task.assigned().desiredState().isBefore(TaskState.SHUTDOWN);
+    return !task.mustStop() && task.state().isBefore(TaskState.RUNNING);
   }
 
   /** What was mounted for a volume that the swarm has forgotten. */

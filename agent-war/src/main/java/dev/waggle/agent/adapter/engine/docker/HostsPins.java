@@ -1,6 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.core.network.PinnedName;
+import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.TaskId;
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -77,7 +78,7 @@ final class HostsPins {
       // The JVM before may have left pins.
       Stream.ofNullable(directory.toFile().list())
           .flatMap(Stream::of)
-          .filter(name -> name.matches("[a-z0-9]{25}"))
+          .filter(Ids::isWellFormed)
           .map(TaskId::new)
           .forEach(stale::add);
       listed = true;
