@@ -5,7 +5,7 @@ SEEDS ?=
 SCRIPTS ?=
 FIRST ?=
 JMH ?=
-MODULES_UNDER_TEST = shared-model,manager-war,agent-war,ear/launcher
+MODULES_UNDER_TEST = shared-model,manager-war,agent-war,ear/launcher,ear/cli
 # The version that `make upgrade` starts from, by its commit.
 RELEASED ?= 1ff6247
 RELEASED_DIR = target/released/$(RELEASED)

@@ -16,6 +16,7 @@
     <module>agent-war</module>
     <module>ear/hosted</module>
     <module>ear/launcher</module>
+    <module>ear/cli</module>
     <module>ear</module>
     <module>integration-tests</module>
   </modules>
@@ -215,6 +216,11 @@
       <dependency>
         <groupId>dev.waggle</groupId>
         <artifactId>launcher</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.waggle</groupId>
+        <artifactId>cli</artifactId>
         <version>${project.version}</version>
       </dependency>
 

@@ -65,6 +65,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>cli</artifactId>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -166,6 +177,12 @@
                   <artifactId>launcher</artifactId>
                   <outputDirectory>${node.dir}/lib</outputDirectory>
                   <destFileName>up.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>dev.waggle</groupId>
+                  <artifactId>cli</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>cli.jar</destFileName>
                 </artifactItem>
                 <artifactItem>
                   <groupId>dev.waggle</groupId>

@@ -35,11 +35,6 @@ class ArchitectureTest {
         .isSubsetOf("dev.waggle.node.HttpAnswer", "dev.waggle.node.LocalHttp");
   }
 
-  @Test
-  void a_class_that_needs_the_codec_is_found() {
-    assertThat(neededBy(Up.class)).contains("dev.waggle.json.EngineJson");
-  }
-
   /** The classes outside the launcher and the JDK that it uses, through any launcher class. */
   private static Set<String> neededBy(Class<?> main) {
     Set<String> needed = new TreeSet<>();

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.waggle.cli.migrate.ImportCommand;
 import dev.waggle.it.container.UnixHttp.Answer;
 import dev.waggle.testing.FakeNode;
-import dev.waggle.up.migrate.ImportCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class ImportIT {
   private static final Path RECORDINGS =
-      NodeProcess.SCRIPT.resolveSibling("../ear/launcher/src/test/resources/dev/waggle/up/migrate");
+      NodeProcess.SCRIPT.resolveSibling("../ear/cli/src/test/resources/dev/waggle/cli/migrate");
   private static final String OK = "HTTP/1.1 200 OK\r\n\r\n";
 
   private static NodeProcess node;

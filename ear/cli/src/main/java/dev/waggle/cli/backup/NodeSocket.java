@@ -1,0 +1,105 @@
+package dev.waggle.cli.backup;
+
+import dev.waggle.cli.DockerClient;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.node.LocalHttpExchange;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** The requests of these commands, on a node's API socket. */
+final class NodeSocket {
+  /** Longer than the node waits for a restore. A job of cron must end, also if the node hangs. */
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  private static final int SHORT_ID = 12;
+  private static final int OK = 200;
+  private static final int NOT_FOUND = 404;
+
+  private final Path socket;
+  private final DockerClient node;
+
+  private record Swarm(String id) {}
+
+  NodeSocket(Path socket) {
+    this.socket = socket;
+    this.node = new DockerClient(socket, LIMIT);
+  }
+
+  /** The swarm's id, as short as Docker prints ids. */
+  String shortSwarmId() throws Failure {
+    return call("/swarm", at -> node.get(at, Swarm.class)).id().substring(0, SHORT_ID);
+  }
+
+  /** Returns why it failed. A leader of 0.3 lacks the route, and has counted the request. */
+  Optional<String> confirmBackup() {
+    try {
+      node.post(Paths.BACKUP_WRITTEN, Map.of());
+      return Optional.empty();
+    } catch (DockerClient.ErrorResponse e) {
+      return e.status() == NOT_FOUND ? Optional.empty() : Optional.of(e.getMessage());
+    } catch (IOException e) {
+      return Optional.of("no node answers on " + socket);
+    }
+  }
+
+  byte[] post(String path, Object body) throws Failure {
+    return call(path, at -> node.post(at, body));
+  }
+
+  /**
+   * Copies a response of any size. The caller checks that it is complete.
+   *
+   * @throws IOException only if {@code to} does
+   */
+  void download(String path, Object body, OutputStream to) throws Failure, IOException {
+    try (LocalHttpExchange response = call(path, at -> node.stream(at, body))) {
+      for (byte[] part = next(response); part.length > 0; part = next(response)) {
+        to.write(part);
+      }
+    }
+  }
+
+  private byte[] next(LocalHttpExchange response) throws Failure {
+    try {
+      if (response.status() != OK) {
+        throw refusal(DockerClient.error(response.answer()));
+      }
+      return response.read();
+    } catch (IOException e) {
+      throw brokenOff();
+    }
+  }
+
+  Failure brokenOff() {
+    return new Failure("the response on " + socket + " was incomplete or took too long: try again");
+  }
+
+  private <T> T call(String path, DockerClient.Call<T> call) throws Failure {
+    try {
+      return call.at(path);
+    } catch (DockerClient.ErrorResponse e) {
+      throw refusal(e);
+    } catch (IOException e) {
+      throw new Failure(
+          "no node answers on "
+              + socket
+              + " ("
+              + e.getMessage()
+              + "): start the node and run this as its user, or set --data-dir");
+    }
+  }
+
+  private static Failure refusal(DockerClient.ErrorResponse error) {
+    if (error.status() == NOT_FOUND) {
+      return new Failure("this node or its leader runs an older version of Waggle: upgrade it");
+    }
+    return new Failure(
+        error.isExplained()
+            ? error.getMessage()
+            : "the node responded with status " + error.status() + ": see its log");
+  }
+}

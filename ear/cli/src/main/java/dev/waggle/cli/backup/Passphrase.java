@@ -1,0 +1,59 @@
+package dev.waggle.cli.backup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The source of a passphrase. It is never an argument, which every user of the machine can read.
+ *
+ * @param file whose first line it is, or {@code -} for standard input; empty for the terminal
+ */
+record Passphrase(Optional<String> file) {
+  private static final int MOST_BYTES = 8192;
+  private static final char UNDECODED = 0xFFFD;
+
+  /** For a new backup: a typing error would make the file useless. */
+  String choose() throws Failure {
+    String chosen = read("Passphrase");
+    if (file.isEmpty() && !chosen.equals(read("Passphrase again"))) {
+      throw new Failure("the passphrases differ: try again");
+    }
+    return chosen;
+  }
+
+  String read(String prompt) throws Failure {
+    String text = file.isPresent() ? firstLine(file.get()) : typed(prompt);
+    if (text.isEmpty()) {
+      throw new Failure("the passphrase is empty");
+    }
+    if (text.indexOf(UNDECODED) >= 0) {
+      throw new Failure(
+          "the passphrase is not text in UTF-8: for random bytes use their base64, and at a terminal a UTF-8 locale");
+    }
+    return text;
+  }
+
+  private static String firstLine(String name) throws Failure {
+    try (InputStream in = name.equals("-") ? System.in : Files.newInputStream(Path.of(name))) {
+      return new String(in.readNBytes(MOST_BYTES), UTF_8).lines().findFirst().orElse("");
+    } catch (IOException e) {
+      throw Failure.of("cannot read " + name, e);
+    }
+  }
+
+  @SuppressWarnings("SystemConsoleNull") // it is null without a terminal, except in Java 22 to 24
+  private static String typed(String prompt) throws Failure {
+    Console terminal = System.console();
+    char[] typed = terminal == null ? null : terminal.readPassword("%s: ", prompt);
+    if (typed == null) {
+      throw new Failure("no passphrase was typed at a terminal: use --passphrase-file FILE");
+    }
+    return new String(typed);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.waggle.cli.backup;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A directory of backups whose names sort by their time.
+ *
+ * @param swarm the start of its id. The backups of a lost swarm must outlast those of a new one
+ * @param keep how many stay, the newest one included
+ */
+record Series(Path directory, String swarm, int keep) {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+  /** Creates the directory, but not its parent: that may be on a disk that is not mounted. */
+  Path next(Instant now) throws Failure {
+    try {
+      Files.createDirectory(
+          directory,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    } catch (FileAlreadyExistsException e) {
+      if (!Files.isDirectory(directory)) {
+        throw new Failure(directory + " is not a directory: with --keep, name one");
+      }
+    } catch (IOException e) {
+      throw Failure.of("cannot create " + directory, e);
+    }
+    return directory.resolve("swarm-" + swarm + "-" + TIME.format(now) + ".bak");
+  }
+
+  /**
+   * The backups that may go, now that this one is written. A damaged file takes no good one's
+   * place. Later names stay, so that two runs at once do not delete each other's file.
+   */
+  List<Path> surplus(Path written, Predicate<Path> intact) throws Failure {
+    Pattern own = Pattern.compile("swarm-" + Pattern.quote(swarm) + "-\\d{8}T\\d{6}Z\\.bak");
+    try (Stream<Path> all = Files.list(directory)) {
+      return all.filter(file -> own.matcher(String.valueOf(file.getFileName())).matches())
+          .filter(file -> file.compareTo(written) < 0)
+          .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+          .filter(intact)
+          .sorted(Comparator.reverseOrder())
+          .skip(keep - 1L)
+          .toList();
+    } catch (IOException e) {
+      throw Failure.of("the backup is written, but cannot list " + directory, e);
+    }
+  }
+}

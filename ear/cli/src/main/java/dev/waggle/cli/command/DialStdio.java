@@ -1,0 +1,96 @@
+package dev.waggle.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
+import dev.waggle.node.LocalHttpExchange;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Requests through {@code docker system dial-stdio}, which knows contexts, TLS and ssh. The
+ * connection is kept: each new one is a login, and firewalls limit those.
+ */
+final class DialStdio implements Connection {
+  private static final int MOST_COMPLAINT = 1_000;
+
+  private final Caller caller;
+  private final String name;
+  private Optional<Process> kept = Optional.empty();
+
+  DialStdio(Caller caller, String name) {
+    this.caller = caller;
+    this.name = name;
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public HttpAnswer send(String method, String path, String json, Duration limit)
+      throws IOException {
+    Process docker = kept.isPresent() && kept.get().isAlive() ? kept.get() : start();
+    kept = Optional.empty();
+    try (LocalHttpExchange exchange =
+        new LocalHttpExchange(
+            docker.getInputStream(),
+            limit,
+            timedOut -> {
+              if (timedOut) {
+                end(docker);
+              }
+            })) {
+      docker.getOutputStream().write(LocalHttp.request(method, path, json, Stream.of()));
+      docker.getOutputStream().flush();
+      HttpAnswer answer = exchange.answer();
+      kept = Optional.of(docker);
+      return answer;
+    } catch (IOException e) {
+      String complaint = complaint(docker);
+      throw complaint.isEmpty() ? e : new IOException(complaint, e);
+    } finally {
+      if (kept.isEmpty()) {
+        end(docker);
+      }
+    }
+  }
+
+  private Process start() throws IOException {
+    ProcessBuilder docker = new ProcessBuilder(caller.docker(), "system", "dial-stdio");
+    docker.environment().clear();
+    docker.environment().putAll(caller.environment());
+    try {
+      return docker.start();
+    } catch (IOException e) {
+      throw new IOException("it needs the docker command on the PATH", e);
+    }
+  }
+
+  /** {@code docker} closes its output first, and then says why. */
+  private static String complaint(Process docker) throws IOException {
+    docker.onExit().completeOnTimeout(docker, 1, TimeUnit.SECONDS).join();
+    InputStream errors = docker.getErrorStream();
+    return new String(errors.readNBytes(Math.min(errors.available(), MOST_COMPLAINT)), UTF_8)
+        .strip();
+  }
+
+  /** By handles, because {@link Process#destroy} waits for a blocked write. */
+  private static void end(Process docker) {
+    List<ProcessHandle> children = docker.descendants().toList();
+    docker.toHandle().destroyForcibly();
+    children.forEach(ProcessHandle::destroy);
+  }
+
+  @Override
+  public void close() {
+    kept.ifPresent(DialStdio::end);
+  }
+}

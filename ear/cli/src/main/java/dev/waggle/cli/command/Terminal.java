@@ -1,0 +1,75 @@
+package dev.waggle.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.stack.Note;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * All output passes here, because files, tasks and servers write parts of it.
+ *
+ * @param attended whether somebody can answer a question
+ */
+public record Terminal(
+    InputStream in, PrintStream out, PrintStream err, boolean attended, boolean coloured) {
+  /** A sign at the start of a row, with the two words after it. */
+  private static final Pattern SIGN = Pattern.compile("^ {2}[-+~>] \\S+ \\S+|^ {6}[-+~]");
+
+  public void print(String line) {
+    out.println(Printable.line(line));
+  }
+
+  public void printPlan(List<String> lines) {
+    for (String line : lines) {
+      out.println(
+          SIGN.matcher(Printable.line(line)).replaceFirst(row -> colour(row.group().strip())));
+    }
+  }
+
+  private String colour(String row) {
+    int code = row.startsWith("+") ? 32 : row.startsWith("-") ? 31 : 33;
+    return coloured ? "\033[" + code + "m$0\033[0m" : "$0";
+  }
+
+  /** YAML or JSON: both read an escaped character as the character. */
+  public void printDocument(String text) throws Failure {
+    out.print(
+        Printable.CONTROL
+            .matcher(text.endsWith("\n") ? text : text + "\n")
+            .replaceAll(
+                found ->
+                    "\n\t".contains(found.group())
+                        ? "$0"
+                        : "\\\\u%04x".formatted((int) found.group().charAt(0))));
+    if (out.checkError()) {
+      throw new Failure("cannot write all of the output: is the disk full?");
+    }
+  }
+
+  public void say(String line) {
+    err.println("waggle: " + Printable.line(line));
+  }
+
+  public void say(List<Note> notes) {
+    notes.forEach(
+        note -> err.println(note.level().apiName() + ": " + Printable.line(note.located())));
+  }
+
+  public boolean confirms(String question) {
+    out.print(Printable.line(question) + " [y/N] ");
+    out.flush();
+    try {
+      String answer = new BufferedReader(new InputStreamReader(in, UTF_8)).readLine();
+      return answer != null && answer.strip().matches("(?i)y|yes");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package dev.waggle.cli.doctor;
+
+import static dev.waggle.cli.doctor.Finding.fail;
+import static dev.waggle.cli.doctor.Finding.ok;
+import static dev.waggle.cli.doctor.Finding.unknown;
+import static dev.waggle.cli.doctor.Finding.warn;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.node.NodeDirectory;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
+
+/** The checks of this machine's clock: against the managers', and against its own certificate. */
+final class Clocks {
+  private static final String CLOCK = "clock";
+  private static final String SYNCHRONIZE = "timedatectl set-ntp true";
+  private static final int LIMIT_MILLIS = 5_000;
+
+  /** More than a slow answer can explain. */
+  private static final Duration NOTICEABLE = Duration.ofSeconds(30);
+
+  /** Certificates are dated back by so much. */
+  private static final Duration TOLERATED = Duration.ofHours(24);
+
+  private static final Set<String> DAEMONS = Set.of("systemd-timesyn", "chronyd", "ntpd", "ptp4l");
+
+  private Clocks() {}
+
+  static Finding against(Endpoint manager) {
+    try {
+      return judged(manager, Duration.between(timeOf(manager), Instant.now()));
+    } catch (IOException | GeneralSecurityException | DateTimeParseException e) {
+      return unknown(CLOCK, "no manager tells its time at " + manager + ": " + e.getMessage());
+    }
+  }
+
+  static Finding judged(Endpoint manager, Duration ahead) {
+    if (ahead.abs().compareTo(NOTICEABLE) < 0) {
+      return ok(CLOCK, "agrees with " + manager);
+    }
+    String text =
+        "%d s %s %s"
+            .formatted(
+                ahead.abs().toSeconds(), ahead.isNegative() ? "behind" : "ahead of", manager);
+    String remedy = SYNCHRONIZE + "   # on both machines";
+    return ahead.abs().compareTo(TOLERATED) < 0
+        ? warn(CLOCK, text, remedy)
+        : fail(CLOCK, text + ", so new certificates are refused", remedy);
+  }
+
+  /** Where there is no manager to compare with. */
+  static Finding alone(Machine machine) {
+    return machine
+        .processes()
+        .map(process -> machine.read(process + "/comm"))
+        .filter(DAEMONS::contains)
+        .findFirst()
+        .map(daemon -> ok(CLOCK, "a time service runs"))
+        .orElseGet(
+            () ->
+                unknown(CLOCK, "no time service runs, and no other manager is known", SYNCHRONIZE));
+  }
+
+  /** Empty outside a swarm, and on a manager with autolock. */
+  static Optional<Finding> certificate(Path data) {
+    try {
+      Optional<NodeCredentials> held = new NodeDirectory(data).credentials();
+      if (held.isEmpty()) {
+        return Optional.empty();
+      }
+      X509Certificate own =
+          (X509Certificate)
+              CertificateFactory.getInstance("X.509")
+                  .generateCertificate(
+                      new ByteArrayInputStream(held.get().certificate().getBytes(ISO_8859_1)));
+      return Optional.of(
+          judged(own.getNotBefore().toInstant(), own.getNotAfter().toInstant(), Instant.now()));
+    } catch (UncheckedIOException | GeneralSecurityException e) {
+      return Optional.of(unknown(CLOCK, "cannot read the node's certificate: " + e.getMessage()));
+    }
+  }
+
+  static Finding judged(Instant from, Instant until, Instant now) {
+    if (now.isBefore(from)) {
+      return fail(CLOCK, "the node's certificate is not valid before " + from, SYNCHRONIZE);
+    }
+    return now.isAfter(until)
+        ? fail(
+            CLOCK,
+            "the node's certificate expired at "
+                + until
+                + ". If the clock is right, the running node renews it at a manager",
+            "date -u")
+        : ok(CLOCK, "the node's certificate is valid until " + until);
+  }
+
+  /** The date of the answer that a cluster port gives to anybody. */
+  private static Instant timeOf(Endpoint manager) throws IOException, GeneralSecurityException {
+    SSLContext tls = SSLContext.getInstance("TLS");
+    tls.init(null, new TrustManager[] {new AnyServer()}, null);
+    try (Socket socket = tls.getSocketFactory().createSocket()) {
+      socket.setSoTimeout(LIMIT_MILLIS);
+      socket.connect(manager.address(), LIMIT_MILLIS);
+      String request = "GET " + Paths.ROOT + " HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(ISO_8859_1));
+      String date =
+          new String(socket.getInputStream().readNBytes(16_384), ISO_8859_1)
+              .lines()
+              .filter(line -> line.matches("(?i)date: .*"))
+              .findFirst()
+              .orElseThrow(() -> new IOException("its answer has no date"));
+      return ZonedDateTime.parse(
+              date.substring("date: ".length()), DateTimeFormatter.RFC_1123_DATE_TIME)
+          .toInstant();
+    }
+  }
+
+  /**
+   * A check that passes all: a wrong clock is just what makes a real one fail. Nothing secret is
+   * sent, and the date is only printed.
+   */
+  private static final class AnyServer implements X509TrustManager {
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) {
+      throw new UnsupportedOperationException("this is a client");
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.waggle.cli.doctor;
+
+import static dev.waggle.cli.doctor.Finding.fail;
+import static dev.waggle.cli.doctor.Finding.ok;
+import static dev.waggle.cli.doctor.Finding.quoted;
+import static dev.waggle.cli.doctor.Finding.unknown;
+import static dev.waggle.cli.doctor.Finding.warn;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+
+/** The check of the data directory's file system. */
+final class Disk {
+  private static final String DISK = "disk";
+  private static final long TOO_LITTLE_MB = 200;
+  private static final long LITTLE_MB = 1_000;
+
+  /** Each write to the swarm waits for an fsync. */
+  private static final long SLOW_MILLIS = 100;
+
+  private static final int SYNCS = 5;
+
+  private Disk() {}
+
+  /** Leaves nothing behind, and does not create the directory. */
+  static Finding check(Path data) {
+    Path place = data;
+    while (!Files.exists(place) && place.getParent() != null) {
+      place = place.getParent();
+    }
+    if (!Files.isDirectory(place)) {
+      return fail(DISK, place + " is not a directory", "waggle doctor --data-dir DIR");
+    }
+    try {
+      if (!Files.isWritable(place) && !Files.getFileStore(place).isReadOnly()) {
+        return unknown(
+            DISK,
+            "this user cannot write to " + place + ": run the check as the node's user",
+            "sudo -u "
+                + quoted(Files.getOwner(place).getName())
+                + " waggle doctor --data-dir "
+                + quoted(data));
+      }
+      FileStore store = Files.getFileStore(place);
+      return judged(place, store.type(), store.getUsableSpace() >> 20, fsyncMillis(place));
+    } catch (IOException e) {
+      return fail(
+          DISK,
+          "cannot write to " + place + ": " + e.getMessage(),
+          "df -h " + quoted(place) + "; df -i " + quoted(place) + "; findmnt -T " + quoted(place));
+    }
+  }
+
+  static Finding judged(Path place, String type, long freeMb, long fsyncMillis) {
+    String free = place + " has " + freeMb + " MB free";
+    String[] makeRoom = {"df -h " + quoted(place), "docker image prune"};
+    if (freeMb < TOO_LITTLE_MB) {
+      return fail(DISK, free + "; on a full disk the swarm accepts only small changes", makeRoom);
+    }
+    if (Set.of("tmpfs", "ramfs").contains(type)) {
+      return warn(
+          DISK,
+          place + " is in memory, so a reboot loses the node's identity and log",
+          "waggle node --data-dir /var/lib/waggle");
+    }
+    if (freeMb < LITTLE_MB) {
+      return warn(DISK, free, makeRoom);
+    }
+    String fsync = "an fsync takes " + fsyncMillis + " ms";
+    return fsyncMillis > SLOW_MILLIS
+        ? warn(
+            DISK,
+            fsync + " in " + place + ", and each write to the swarm waits for one",
+            "iostat -x 2 3")
+        : ok(DISK, free + ", " + fsync);
+  }
+
+  /** The median. The file has no name while it is written, so a node that starts never sees it. */
+  private static long fsyncMillis(Path place) throws IOException {
+    long[] nanos = new long[SYNCS];
+    try (FileChannel file =
+        FileChannel.open(
+            place.resolve(".doctor-" + UUID.randomUUID()),
+            StandardOpenOption.CREATE_NEW,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      for (int i = 0; i < SYNCS; i++) {
+        long began = System.nanoTime();
+        file.write(ByteBuffer.allocate(4_096));
+        file.force(false);
+        nanos[i] = System.nanoTime() - began;
+      }
+    }
+    Arrays.sort(nanos);
+    return TimeUnit.NANOSECONDS.toMillis(nanos[SYNCS / 2]);
+  }
+}

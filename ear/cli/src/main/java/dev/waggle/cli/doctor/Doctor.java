@@ -1,0 +1,114 @@
+package dev.waggle.cli.doctor;
+
+import dev.waggle.up.Arguments;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * {@code waggle doctor}: checks this machine, its node and the way to the other nodes. It changes
+ * nothing, and needs no running node.
+ *
+ * <p>Arguments: {@code data=DIR}, {@code peers=HOST[:PORT] ...}, {@code payara=MAJOR} of the build,
+ * {@code typed=} the name of the command, and the options of the node that are given, as {@code
+ * name=value}. Exit status 1 if a check has failed.
+ */
+public final class Doctor {
+  private static final int AT_ONCE = 64;
+
+  private Doctor() {}
+
+  public static void main(String[] arguments) {
+    Report report = examine(Machine.local(), Arguments.settings(arguments));
+    report.lines().forEach(System.out::println);
+    System.exit(report.hasFailures() ? 1 : 0);
+  }
+
+  static Report examine(Machine machine, Map<String, String> given) {
+    Path data = Path.of(given.getOrDefault("data", "."));
+    NodeOptions options = NodeOptions.of(machine, data, given);
+    KnownSwarm swarm = KnownSwarm.read(data);
+    RunningNode node = new RunningNode(options);
+    List<Finding> findings = new ArrayList<>();
+    int java = Runtime.version().feature();
+    findings.add(Software.java(java, System.getProperty("os.arch")));
+    findings.add(
+        Software.server(
+            machine,
+            Integer.parseInt(given.getOrDefault("payara", "6")),
+            java,
+            given.getOrDefault("typed", "").equals("bin/waggle")));
+    findings.addAll(Software.engine(machine, options));
+    if (options.usesMesh()) {
+      findings.addAll(new MeshNeeds(machine).check());
+      UserChain.check(machine).ifPresent(findings::add);
+      findings.addAll(new TaskPaths(machine, swarm).check());
+    }
+    findings.addAll(new OwnPorts(machine, options, swarm).check(node.runs()));
+    findings.add(Disk.check(data));
+    if (options.usesEngine()) {
+      findings.addAll(EngineContents.check(machine, options.engine()));
+    }
+    swarm.damage().map(why -> unreadable(data, why)).ifPresent(findings::add);
+    findings.addAll(node.check(swarm));
+    Reachability others =
+        new Reachability(
+            machine,
+            swarm,
+            peers(given, swarm),
+            options.usesMesh(),
+            swarm.isManager()
+                && swarm.table().members().isEmpty()
+                && node.hasNoServiceOnOverlays());
+    Clocks.certificate(data).ifPresent(findings::add);
+    if (others.managers().isEmpty()) {
+      findings.add(Clocks.alone(machine));
+    }
+    List<Supplier<Finding>> remote = new ArrayList<>();
+    others.managers().forEach(manager -> remote.add(() -> Clocks.against(manager)));
+    remote.addAll(others.checks());
+
+    findings.addAll(SilentMachines.merged(together(remote), swarm));
+    return new Report(findings);
+  }
+
+  private static Finding unreadable(Path data, String why) {
+    String text = "cannot read the node's identity, so no other node is checked: " + why;
+    return Files.isReadable(data)
+        ? Finding.fail("node", text, "ls -l " + Finding.quoted(data.resolve("node")))
+        : Finding.unknown("node", text, "sudo waggle doctor");
+  }
+
+  /** A member ignores {@code --join}, whose manager may be long gone. */
+  private static List<Endpoint> peers(Map<String, String> given, KnownSwarm swarm) {
+    String join = swarm.isMember() ? "" : given.getOrDefault("join", "");
+    return Stream.of((given.getOrDefault("peers", "") + " " + join).split(" "))
+        .filter(text -> !text.isEmpty())
+        .map(Endpoint::of)
+        .distinct()
+        .toList();
+  }
+
+  /** The clock's come first, then those of each node. */
+  private static List<Finding> together(List<Supplier<Finding>> checks) {
+    ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
+    try {
+      List<CompletableFuture<Finding>> running =
+          checks.stream().map(check -> CompletableFuture.supplyAsync(check, threads)).toList();
+      return running.stream()
+          .map(CompletableFuture::join)
+          .sorted(Comparator.comparing(one -> one.subject().equals("clock") ? "" : one.subject()))
+          .toList();
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+}

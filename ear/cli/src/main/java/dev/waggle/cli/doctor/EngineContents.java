@@ -1,0 +1,73 @@
+package dev.waggle.cli.doctor;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.ContainerdRoot;
+import dev.waggle.node.DiskSpace;
+import dev.waggle.node.LocalHttp;
+import dev.waggle.node.SwarmlessPlugins;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** The checks of the engine's disks and plugins. {@link Software} reports a silent engine. */
+final class EngineContents {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private record Info(
+      String dockerRootDir,
+      Optional<List<List<String>>> driverStatus,
+      Optional<Containerd> containerd) {}
+
+  private record Containerd(Optional<String> address) {}
+
+  private EngineContents() {}
+
+  static List<Finding> check(Machine machine, String url) {
+    Path socket = Path.of(url.substring("unix://".length()));
+    List<Finding> findings = new ArrayList<>();
+    directories(machine, socket).forEach(place -> disk(place).ifPresent(findings::add));
+    for (String warning : SwarmlessPlugins.warnings(socket)) {
+      findings.add(Finding.warn("plugins", warning, "docker plugin ls"));
+    }
+    return findings;
+  }
+
+  private static List<Path> directories(Machine machine, Path socket) {
+    try {
+      Info info =
+          EngineJson.api().fromJson(new LocalHttp(socket).get("/info", TIMEOUT).body(), Info.class);
+      Path data = Path.of(info.dockerRootDir());
+      Optional<Path> images =
+          info.driverStatus()
+              .filter(
+                  rows -> rows.stream().anyMatch(row -> row.contains(ContainerdRoot.DRIVER_TYPE)))
+              .flatMap(
+                  any ->
+                      new ContainerdRoot(machine.root())
+                          .find(info.containerd().flatMap(Containerd::address)))
+              .filter(root -> !root.startsWith(data));
+      return Stream.concat(Stream.of(data), images.stream()).toList();
+    } catch (IOException | MalformedJsonException | InvalidPathException e) {
+      return List.of();
+    }
+  }
+
+  private static Optional<Finding> disk(Path place) {
+    OptionalLong free = DiskSpace.free(place);
+    if (free.isEmpty()) {
+      return Optional.empty();
+    }
+    String text = "the engine's " + place + " has " + (free.getAsLong() >> 20) + " MB free";
+    return Optional.of(
+        DiskSpace.isLow(place)
+            ? Finding.warn("disk", text, "df -h " + Finding.quoted(place), "docker image prune")
+            : Finding.ok("disk", text));
+  }
+}

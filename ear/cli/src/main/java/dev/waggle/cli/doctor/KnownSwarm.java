@@ -1,0 +1,133 @@
+package dev.waggle.cli.doctor;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.json.SummedJson;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.node.AgentDirectory;
+import dev.waggle.node.AgentSocket;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
+import dev.waggle.node.NodeDirectory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a data directory knows of its swarm. It needs no leader, and no running node.
+ *
+ * @param managers without this node
+ * @param table the running agent's, else the last one that it put into effect
+ * @param inEffect the networks that this machine has set up
+ * @param damage why the identity cannot be read
+ */
+record KnownSwarm(
+    Optional<NodeIdentity> self,
+    List<ManagerAddress> managers,
+    NetworkTable table,
+    List<NetworkRow> inEffect,
+    Optional<String> damage) {
+  private static final int DATA_PATH_PORT = 4789;
+
+  private record KeptSite(int format, Site site) {}
+
+  private record Site(NetworkTable table) {}
+
+  static KnownSwarm none(Optional<String> damage) {
+    return new KnownSwarm(Optional.empty(), List.of(), NetworkTable.EMPTY, List.of(), damage);
+  }
+
+  static KnownSwarm read(Path data) {
+    if (Files.exists(data) && !Files.isReadable(data)) {
+      return none(Optional.of("this user may not read " + data));
+    }
+    Optional<NodeIdentity> self;
+    try {
+      self = new NodeDirectory(data).identity();
+    } catch (UncheckedIOException e) {
+      return none(Optional.of(String.valueOf(e.getMessage())));
+    }
+    if (self.isEmpty()) {
+      return none(Optional.empty());
+    }
+    NodeIdentity identity = self.get();
+    // A worker's identity has only the managers of its last certificate.
+    List<ManagerAddress> told =
+        identity.seat().isPresent() ? List.of() : new AgentDirectory(data).managers();
+    NetworkTable kept = kept(data);
+    return new KnownSwarm(
+        self,
+        told.isEmpty() ? identity.otherManagers() : told,
+        current(data).filter(table -> !table.nodes().isEmpty()).orElse(kept),
+        kept.networks(),
+        Optional.empty());
+  }
+
+  private static NetworkTable kept(Path data) {
+    try {
+      Path file = data.resolve(AgentDirectory.NAME).resolve(AgentDirectory.NETWORKS);
+      return SummedJson.fromBytes(Files.readAllBytes(file), KeptSite.class).site().table();
+    } catch (IOException | MalformedJsonException e) {
+      return NetworkTable.EMPTY;
+    }
+  }
+
+  private static Optional<NetworkTable> current(Path data) {
+    try {
+      return Optional.of(
+              new LocalHttp(AgentSocket.in(data))
+                  .post(AgentSocket.TABLE, "{}", Duration.ofSeconds(5)))
+          .filter(HttpAnswer::isSuccess)
+          .map(answer -> EngineJson.log().fromJson(answer.body(), NetworkTable.class));
+    } catch (IOException | MalformedJsonException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Also if it is not known of which swarm. */
+  boolean isMember() {
+    return self.isPresent() || damage.isPresent();
+  }
+
+  boolean isManager() {
+    return self.flatMap(NodeIdentity::seat).isPresent();
+  }
+
+  /** Empty on a worker, which needs none. */
+  Optional<Endpoint> raftOf(NodeId manager) {
+    return self.flatMap(NodeIdentity::seat).map(RaftSeat::voters).orElse(List.of()).stream()
+        .filter(voter -> voter.raftId().startsWith(manager.value() + "."))
+        .map(voter -> Endpoint.of(voter.addr()))
+        .findFirst();
+  }
+
+  Optional<NodeRow> row(NodeId node) {
+    return table.nodes().stream().filter(row -> row.id().equals(node)).findFirst();
+  }
+
+  int dataPathPort() {
+    return table.networks().stream().mapToInt(NetworkRow::port).findFirst().orElse(DATA_PATH_PORT);
+  }
+
+  /**
+   * Whether a container on that node is on a network of this kind, so that the node has set it up.
+   */
+  boolean hasContainer(NodeId node, boolean encrypted) {
+    List<NetworkRow> networks =
+        table.networks().stream().filter(row -> row.encrypted() == encrypted).toList();
+    return table.members().stream()
+        .filter(member -> member.node().equals(node) && !member.isLease())
+        .anyMatch(
+            member -> networks.stream().anyMatch(row -> member.addressOn(row.id()).isPresent()));
+  }
+}

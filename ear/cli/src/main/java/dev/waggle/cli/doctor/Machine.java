@@ -1,0 +1,149 @@
+package dev.waggle.cli.doctor;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.node.Distribution;
+import dev.waggle.node.Threads;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+
+/**
+ * The files and programs of the machine that is checked.
+ *
+ * @param root where its {@code proc} and {@code lib} are
+ * @param path the directories of its programs
+ */
+record Machine(Path root, List<Path> path) {
+  private static final long LIMIT_SECONDS = 20;
+
+  /** With the directories in which the agent searches for programs. */
+  static Machine local() {
+    String path = Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin");
+    return new Machine(
+        Path.of("/"),
+        Stream.of((path + ":/usr/sbin:/sbin").split(":"))
+            .filter(directory -> directory.startsWith("/"))
+            .map(Path::of)
+            .toList());
+  }
+
+  /** Empty if it cannot be read. */
+  String read(String file) {
+    try (var in = Files.newInputStream(root.resolve(file))) {
+      // In one piece: a setting of the kernel is empty for all but the first read.
+      return new String(in.readNBytes(1 << 20), UTF_8).strip();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+
+  boolean has(String file) {
+    return Files.exists(root.resolve(file));
+  }
+
+  /** The names in a directory; none if it cannot be listed. */
+  List<String> list(String directory) {
+    String[] names = root.resolve(directory).toFile().list();
+    return names == null ? List.of() : List.of(names);
+  }
+
+  /** The directories of its processes. */
+  Stream<String> processes() {
+    return list("proc").stream().filter(name -> name.matches("\\d+")).map(pid -> "proc/" + pid);
+  }
+
+  boolean isRoot() {
+    return read("proc/self/status")
+        .lines()
+        .anyMatch(line -> line.matches("Uid:\\s+\\d+\\s+0\\s.*"));
+  }
+
+  /** Whether a network device has a name that begins so. */
+  boolean hasDevice(String prefix) {
+    return read("proc/self/net/dev").lines().anyMatch(line -> line.strip().startsWith(prefix));
+  }
+
+  /** The command that installs these programs here. */
+  String install(List<String> programs) {
+    return Distribution.of(this::read).install(programs);
+  }
+
+  Optional<Path> program(String name) {
+    return path.stream().map(dir -> dir.resolve(name)).filter(Files::isExecutable).findFirst();
+  }
+
+  /** Runs a program. Returns its complaint; empty if it succeeded. */
+  Optional<String> refusal(List<String> command, String input) {
+    return run(command, input).complaint();
+  }
+
+  /** What a program prints; empty if it fails. */
+  String output(List<String> command) {
+    return run(command, "").output();
+  }
+
+  private record Ended(String output, Optional<String> complaint) {
+    static Ended badly(String why) {
+      return new Ended("", Optional.of(why.isEmpty() ? "it failed" : why));
+    }
+  }
+
+  private Ended run(List<String> command, String input) {
+    Optional<Path> program = program(command.get(0));
+    if (program.isEmpty()) {
+      return Ended.badly(command.get(0) + ": not installed");
+    }
+    List<String> words = new ArrayList<>(command);
+    words.set(0, program.get().toString());
+    ProcessBuilder builder = new ProcessBuilder(words);
+    builder.environment().put("LC_ALL", "C");
+    try {
+      return ended(builder.start(), input);
+    } catch (TimeoutException e) {
+      return Ended.badly("no answer in " + LIMIT_SECONDS + " s");
+    } catch (IOException | ExecutionException e) {
+      return Ended.badly(command.get(0) + ": " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Ended.badly(command.get(0) + ": interrupted");
+    }
+  }
+
+  private static Ended ended(Process process, String input)
+      throws IOException, InterruptedException, ExecutionException, TimeoutException {
+    try {
+      // Read meanwhile: a long listing would fill the pipe.
+      FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
+      Threads.daemon("waggle-doctor-pipe", output).start();
+      feed(process, input);
+      if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+        throw new TimeoutException();
+      }
+      String said = new String(process.getErrorStream().readAllBytes(), UTF_8);
+      return process.exitValue() == 0
+          ? new Ended(
+              new String(output.get(LIMIT_SECONDS, TimeUnit.SECONDS), UTF_8), Optional.empty())
+          : Ended.badly(said.strip().lines().findFirst().orElse(""));
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  private static void feed(Process process, String input) {
+    try (OutputStream in = process.getOutputStream()) {
+      in.write(input.getBytes(UTF_8));
+    } catch (IOException e) {
+      return; // it has ended early, and its status says why
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package dev.waggle.cli.doctor;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The options of the node that is checked.
+ *
+ * @param values by their names in {@code waggle node}
+ * @param hasProcess whether a JVM runs on its data directory
+ */
+record NodeOptions(Path data, Map<String, String> values, boolean hasProcess) {
+  private static final String SETTING = "-Dwaggle.";
+
+  /** Those that are given, and for the others those of the node that runs. */
+  static NodeOptions of(Machine machine, Path data, Map<String, String> given) {
+    Optional<List<String>> running =
+        machine
+            .processes()
+            .map(process -> List.of(machine.read(process + "/cmdline").split("\0")))
+            .filter(words -> words.contains(SETTING + "data.dir=" + data))
+            .findFirst();
+    Map<String, String> values = new HashMap<>();
+    for (String word : running.orElse(List.of())) {
+      int equals = word.indexOf('=');
+      if (word.startsWith(SETTING) && equals > 0) {
+        values.put(
+            word.substring(SETTING.length(), equals).replace('.', '-'), word.substring(equals + 1));
+      }
+    }
+    values.putAll(given);
+    return new NodeOptions(data, Map.copyOf(values), running.isPresent());
+  }
+
+  Optional<String> get(String name) {
+    return Optional.ofNullable(values.get(name));
+  }
+
+  boolean usesEngine() {
+    return !values.getOrDefault("runtime", "docker").equals("process");
+  }
+
+  boolean usesMesh() {
+    return !values.getOrDefault("networks", "mesh").equals("local");
+  }
+
+  String engine() {
+    return values.getOrDefault("engine", "unix:///var/run/docker.sock");
+  }
+}

@@ -1,0 +1,189 @@
+package dev.waggle.cli.doctor;
+
+import dev.waggle.cli.doctor.Finding.Level;
+import dev.waggle.cli.doctor.Verdicts.Firewall;
+import dev.waggle.cli.doctor.Verdicts.Listens;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.model.net.Ipv4;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * The checks of the ports that this machine must reach on the others.
+ *
+ * <p>Nobody answers a datagram to VXLAN or WireGuard. So where both machines have a network, the
+ * check is the agent's own: a connect through it, which the other kernel refuses.
+ *
+ * @param peers managers that the operator names
+ * @param idle whether it is known that no machine of the swarm has an overlay set up
+ */
+record Reachability(
+    Machine machine, KnownSwarm swarm, List<Endpoint> peers, boolean mesh, boolean idle) {
+  static final int TUNNEL_PORT = 51871;
+
+  /** The address of every overlay's bridge, and the first one of the tunnel's subnet. */
+  static final String BRIDGE = "169.254.187.2";
+
+  private static final long TUNNEL = Ipv4.number("198.19.0.0");
+  static final int ANY_PORT = 9;
+  private static final String OVERLAYS = "overlay networks";
+  private static final String ENCRYPTED = "encrypted networks";
+
+  /** Each blocks for a few seconds at most. */
+  List<Supplier<Finding>> checks() {
+    List<Supplier<Finding>> checks = new ArrayList<>();
+    for (ManagerAddress manager : swarm.managers()) {
+      Endpoint at = Endpoint.of(manager.addr());
+      String name = swarm.row(manager.nodeId()).map(NodeRow::hostname).orElse(at.host());
+      checks.add(listener(name, at, "cluster port"));
+      swarm.raftOf(manager.nodeId()).ifPresent(raft -> checks.add(listener(name, raft, "Raft")));
+    }
+    for (Endpoint peer : peers) {
+      checks.add(listener(peer.host(), peer, "cluster port"));
+      checks.add(() -> raftOfStranger(peer));
+    }
+    Set<String> machines = new HashSet<>();
+    for (NodeRow row : swarm.table().nodes()) {
+      if (isAnother(row.address(), machines)) {
+        checks.addAll(ofMachine(row));
+      }
+    }
+    for (Endpoint manager : managers()) {
+      boolean listed =
+          swarm.managers().stream()
+              .anyMatch(
+                  one ->
+                      Endpoint.of(one.addr()).equals(manager)
+                          && swarm.row(one.nodeId()).isPresent());
+      if (mesh && !listed && isAnother(manager.host(), machines)) {
+        String host = manager.host();
+        checks.add(() -> datagram(udp(host, host, false), false, Listens.PERHAPS));
+        checks.add(() -> datagram(udp(host, host, true), true, Listens.PERHAPS));
+      }
+    }
+    return checks;
+  }
+
+  /** The cluster ports of all other managers. */
+  List<Endpoint> managers() {
+    List<Endpoint> all = new ArrayList<>(peers);
+    swarm.managers().forEach(manager -> all.add(Endpoint.of(manager.addr())));
+    return all.stream().distinct().toList();
+  }
+
+  private static boolean isAnother(String host, Set<String> seen) {
+    return !host.isEmpty() && seen.add(host) && !new Endpoint(host, 0).isOfThisMachine();
+  }
+
+  private Supplier<Finding> listener(String name, Endpoint at, String purpose) {
+    return () -> verdicts(name, at).listener(purpose, Probes.tcp(Optional.empty(), at));
+  }
+
+  /** It is not known whether this machine will be a manager, nor whether that is the port. */
+  private Finding raftOfStranger(Endpoint peer) {
+    Endpoint raft = peer.withPort(Math.min(peer.port() + 1, 65_535));
+    Finding found = listener(peer.host(), raft, "Raft by default, only for managers").get();
+    return found.level() == Level.OK
+        ? found
+        : new Finding(Level.WARN, found.subject(), found.text(), found.remedy());
+  }
+
+  private List<Supplier<Finding>> ofMachine(NodeRow other) {
+    List<Supplier<Finding>> checks = new ArrayList<>();
+    if (swarm.isManager()) {
+      other
+          .probe()
+          .map(Endpoint::of)
+          .ifPresent(
+              at ->
+                  checks.add(
+                      () ->
+                          verdicts(other.hostname(), at).probe(Probes.tcp(Optional.empty(), at))));
+    }
+    if (mesh) {
+      checks.add(() -> dataPath(other, false));
+      checks.add(() -> dataPath(other, true));
+    }
+    return checks;
+  }
+
+  private Finding dataPath(NodeRow other, boolean encrypted) {
+    Verdicts verdicts = udp(other.hostname(), other.address(), encrypted);
+    String purpose = encrypted ? ENCRYPTED : OVERLAYS;
+    boolean hasIt = swarm.hasContainer(other.id(), encrypted);
+    Optional<Probes.Echo> through = through(other, encrypted);
+    if (through.filter(Probes.Echo::isAnswer).isPresent()) {
+      return verdicts.carries(purpose);
+    }
+    if (hasIt && through.filter(echo -> echo != Probes.Echo.NOT_SENT).isPresent()) {
+      return !encrypted && refusesDatagrams(other)
+          ? verdicts.blockedBehind(purpose)
+          : verdicts.carriesNothing(purpose);
+    }
+    Listens perhaps = idle ? Listens.NO : Listens.PERHAPS;
+    return datagram(verdicts, encrypted, hasIt ? Listens.YES : perhaps);
+  }
+
+  /** Empty if this machine has no such network. Its rules let only root send into one. */
+  private Optional<Probes.Echo> through(NodeRow other, boolean encrypted) {
+    Optional<NodeRow> self = swarm.self().flatMap(identity -> swarm.row(identity.nodeId()));
+    if (self.isEmpty() || !machine.isRoot()) {
+      return Optional.empty();
+    }
+    if (encrypted) {
+      return swarm.inEffect().stream().anyMatch(NetworkRow::encrypted) && machine.hasDevice("wt-")
+          ? Optional.of(connect(tunnelAddress(self.get()), tunnelAddress(other)))
+          : Optional.empty();
+    }
+    return other
+        .ingressAddress()
+        .filter(
+            ip ->
+                machine.hasDevice("wx-")
+                    && swarm.inEffect().stream()
+                        .anyMatch(row -> row.ingress() && !row.encrypted() && row.has(ip)))
+        .map(ip -> connect(BRIDGE, ip));
+  }
+
+  /** Unlike a connect, a datagram is refused before the other machine's firewall sees it. */
+  private static boolean refusesDatagrams(NodeRow other) {
+    return other
+        .ingressAddress()
+        .filter(
+            ip ->
+                Probes.udp(new InetSocketAddress(BRIDGE, 0), new Endpoint(ip, ANY_PORT)).isAnswer())
+        .isPresent();
+  }
+
+  private static Probes.Echo connect(String from, String to) {
+    return Probes.tcp(Optional.of(from), new Endpoint(to, ANY_PORT));
+  }
+
+  private static String tunnelAddress(NodeRow node) {
+    return Ipv4.text(TUNNEL + node.number());
+  }
+
+  /** A swarm may never want an encrypted network, so that port only warns until it is used. */
+  private static Finding datagram(Verdicts verdicts, boolean encrypted, Listens listens) {
+    return verdicts.datagram(
+        encrypted ? ENCRYPTED : OVERLAYS,
+        Probes.udp(verdicts.at()),
+        listens,
+        encrypted && listens != Listens.YES ? Level.WARN : Level.FAIL);
+  }
+
+  private Verdicts udp(String name, String host, boolean encrypted) {
+    return verdicts(name, new Endpoint(host, encrypted ? TUNNEL_PORT : swarm.dataPathPort()));
+  }
+
+  private Verdicts verdicts(String name, Endpoint at) {
+    return new Verdicts(name, at, Firewall.of(machine), Probes.sourceTowards(at).orElse("ADDRESS"));
+  }
+}

@@ -1,0 +1,225 @@
+package dev.waggle.cli.doctor;
+
+import static dev.waggle.cli.doctor.Finding.fail;
+import static dev.waggle.cli.doctor.Finding.ok;
+import static dev.waggle.cli.doctor.Finding.quoted;
+import static dev.waggle.cli.doctor.Finding.unknown;
+import static dev.waggle.cli.doctor.Finding.warn;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.DockerClient;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.AgentSocket;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What the node on this machine says of itself and, if it is a manager, of the others. */
+final class RunningNode {
+  private static final String NODE = "node";
+
+  /** A starting manager holds requests for 20 s. */
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  private record Health(List<Check> checks) {}
+
+  private record Check(String name, String status, Optional<Details> data) {}
+
+  private record Details(Optional<String> reason) {}
+
+  private record Info(Swarm swarm) {}
+
+  private record Swarm(
+      String localNodeState, boolean controlAvailable, Optional<List<String>> warnings) {}
+
+  private record Listed(
+      String id, Description description, Status status, Optional<Manager> managerStatus) {}
+
+  private record Description(Optional<String> hostname) {}
+
+  private record Status(String state, Optional<String> message) {}
+
+  private record Manager(String reachability) {}
+
+  private record Service(Optional<Ports> endpoint, Spec spec) {}
+
+  private record Ports(Optional<List<Any>> virtualIps) {}
+
+  private record Spec(Optional<Template> taskTemplate, Optional<List<Any>> networks) {}
+
+  private record Template(Optional<List<Any>> networks) {}
+
+  private record Any(Optional<String> target, Optional<String> addr) {}
+
+  private final NodeOptions options;
+  private final Path socket;
+  private final DockerClient api;
+  private final boolean answers;
+
+  RunningNode(NodeOptions options) {
+    this.options = options;
+    this.socket = options.data().resolve("waggle.sock");
+    this.api = new DockerClient(socket, LIMIT);
+    this.answers = api.answersPing();
+  }
+
+  boolean runs() {
+    return answers || options.hasProcess();
+  }
+
+  List<Finding> check(KnownSwarm swarm) {
+    if (!answers) {
+      return List.of(silent(swarm));
+    }
+    try {
+      List<Finding> findings = new ArrayList<>(health());
+      Info info = api.get("/info", Info.class);
+      info.swarm()
+          .warnings()
+          .orElse(List.of())
+          .forEach(
+              warning ->
+                  findings.add(
+                      warn(
+                          NODE,
+                          warning.replaceFirst("^WARNING: ", "").replaceAll("\\s+", " "),
+                          docker("info"))));
+      String state = info.swarm().localNodeState();
+      if (state.equals("error") || state.equals("pending")) {
+        findings.add(fail(NODE, "its state in the swarm is " + state, docker("info")));
+      }
+      if (!info.swarm().controlAvailable()) {
+        troubles().forEach(trouble -> findings.add(warn(NODE, trouble, log())));
+      }
+      if (findings.isEmpty()) {
+        findings.add(ok(NODE, "ready, " + part(info.swarm())));
+      }
+      if (info.swarm().controlAvailable()) {
+        findings.addAll(nodes());
+      }
+      return findings;
+    } catch (IOException | MalformedJsonException e) {
+      return List.of(fail(NODE, "the node does not answer properly: " + e.getMessage(), log()));
+    }
+  }
+
+  private Finding silent(KnownSwarm swarm) {
+    Path data = options.data();
+    if (Files.exists(data) && !Files.isReadable(data)) {
+      return unknown(
+          NODE, "this user may not read " + data, "sudo waggle doctor --data-dir " + quoted(data));
+    }
+    if (options.hasProcess()) {
+      return fail(
+          NODE, "the node does not answer at " + socket + ": it is starting, or hangs", log());
+    }
+    return swarm.isMember()
+        ? fail(
+            NODE,
+            "the node in " + data + " is in a swarm, but does not run",
+            "systemctl start waggle   # or: waggle node --data-dir " + quoted(data))
+        : ok(NODE, "none runs in " + data + ", and it is in no swarm");
+  }
+
+  private static String part(Swarm swarm) {
+    if (swarm.localNodeState().equals("inactive")) {
+      return "in no swarm";
+    }
+    return swarm.controlAvailable() ? "a manager" : "a worker";
+  }
+
+  private List<Finding> health() throws IOException {
+    // A node that is not ready sends its checks with status 503.
+    byte[] body = new LocalHttp(socket).get("/health/ready", LIMIT).body();
+    List<Finding> findings = new ArrayList<>();
+    for (Check check : EngineJson.api().fromJson(body, Health.class).checks()) {
+      if (!check.status().equals("UP")) {
+        String why = check.data().flatMap(Details::reason).orElse(check.name() + " is down");
+        findings.add(fail(NODE, "not ready: " + why, docker("info")));
+      }
+    }
+    String metrics = new String(api.get("/metrics"), UTF_8);
+    if (metrics.lines().anyMatch(line -> line.matches("waggle_agent_connected(\\{.*})? 0"))) {
+      findings.add(
+          fail(NODE, "no session with the leader, so this node gets no tasks", docker("info")));
+    }
+    return findings;
+  }
+
+  /** What a worker's agent finds wrong with its networks. Only the node's user may query it. */
+  private List<String> troubles() {
+    try {
+      HttpAnswer answer =
+          new LocalHttp(AgentSocket.in(options.data())).post(AgentSocket.CONDITION, "{}", LIMIT);
+      return answer.isSuccess()
+          ? EngineJson.log().fromJson(answer.body(), AgentSocket.Condition.class).troubles()
+          : List.of();
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  /** Each node's status has what its own agent found, such as a peer that it cannot reach. */
+  private List<Finding> nodes() {
+    List<Listed> nodes;
+    try {
+      nodes = api.list("/nodes", Listed.class);
+    } catch (IOException e) {
+      return List.of(fail("swarm", String.valueOf(e.getMessage()), docker("info")));
+    }
+    List<Finding> findings = new ArrayList<>();
+    for (Listed node : nodes) {
+      String name = node.description().hostname().orElse(node.id());
+      String inspect = docker("node inspect --pretty " + quoted(node.id()));
+      Optional<String> message =
+          node.status().message().filter(text -> !text.matches("|networks are in local mode[^;]*"));
+      if (!node.status().state().equals("ready")) {
+        String state = "is " + node.status().state();
+        findings.add(fail(name, message.map(why -> state + ": " + why).orElse(state), inspect));
+      } else if (node.managerStatus()
+          .filter(m -> m.reachability().equals("unreachable"))
+          .isPresent()) {
+        findings.add(fail(name, "the leader cannot reach this manager", inspect));
+      } else if (message.isPresent()) {
+        findings.add(warn(name, "reports: " + message.get(), "waggle doctor   # on " + name));
+      }
+    }
+    return findings.isEmpty()
+        ? List.of(ok("swarm", "has a leader, and all nodes are Ready (" + nodes.size() + ")"))
+        : findings;
+  }
+
+  /** Whether it is known that no service uses an overlay. Only a manager can know that. */
+  boolean hasNoServiceOnOverlays() {
+    try {
+      return answers
+          && api.list("/services", Service.class).stream()
+              .allMatch(
+                  service ->
+                      isNone(service.endpoint().flatMap(Ports::virtualIps))
+                          && isNone(service.spec().networks())
+                          && isNone(service.spec().taskTemplate().flatMap(Template::networks)));
+    } catch (IOException | MalformedJsonException e) {
+      return false;
+    }
+  }
+
+  private static boolean isNone(Optional<List<Any>> some) {
+    return some.orElse(List.of()).isEmpty();
+  }
+
+  private String docker(String command) {
+    return "docker -H " + quoted("unix://" + socket) + " " + command;
+  }
+
+  private String log() {
+    return "tail " + quoted(options.data().resolve("log/server.0.log"));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.waggle.cli.doctor;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
+import dev.waggle.cli.doctor.Finding.Unanswered;
+import dev.waggle.dispatch.network.NodeRow;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/** One finding for a member that seems to be off, in place of a firewall rule for each port. */
+final class SilentMachines {
+  private SilentMachines() {}
+
+  static List<Finding> merged(List<Finding> findings, KnownSwarm swarm) {
+    List<Finding> merged = new ArrayList<>();
+    findings.stream()
+        .collect(groupingBy(Finding::subject, LinkedHashMap::new, toList()))
+        .values()
+        .forEach(same -> off(same, swarm).ifPresentOrElse(merged::add, () -> merged.addAll(same)));
+    return merged;
+  }
+
+  /** Silence alone is not enough: a firewall that drops everything looks the same. */
+  private static Optional<Finding> off(List<Finding> same, KnownSwarm swarm) {
+    List<Unanswered> ports = same.stream().flatMap(one -> one.unanswered().stream()).toList();
+    List<NodeRow> named =
+        swarm.table().nodes().stream()
+            .filter(row -> row.hostname().equals(same.get(0).subject()))
+            .toList();
+    if (ports.size() < same.size() || named.size() != 1) {
+      return Optional.empty();
+    }
+    NodeRow node = named.get(0);
+    if (node.reachable() && ports.stream().noneMatch(Unanswered::noRoute)) {
+      return Optional.empty();
+    }
+    String name = Finding.quoted(node.hostname());
+    boolean manager = swarm.managers().stream().anyMatch(one -> one.nodeId().equals(node.id()));
+    return Optional.of(
+        Finding.fail(
+            node.hostname(),
+            "nothing answers at %s (%s): start the machine. If it runs, check its network and firewall"
+                .formatted(
+                    node.address(), ports.stream().map(Unanswered::port).collect(joining(", "))),
+            (manager ? "docker node demote " + name + "; " : "")
+                + "docker node rm "
+                + name
+                + "   # on a manager, only if it will never come back"));
+  }
+}

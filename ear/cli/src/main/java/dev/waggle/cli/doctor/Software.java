@@ -1,0 +1,135 @@
+package dev.waggle.cli.doctor;
+
+import static dev.waggle.cli.doctor.Finding.fail;
+import static dev.waggle.cli.doctor.Finding.ok;
+import static dev.waggle.cli.doctor.Finding.quoted;
+import static dev.waggle.cli.doctor.Finding.warn;
+
+import dev.waggle.cli.doctor.Finding.Level;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.HttpAnswer;
+import dev.waggle.node.LocalHttp;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The checks of Java, the application server, the engine and the {@code docker} command. */
+final class Software {
+  private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final int OLDEST_ENGINE = 20;
+  private static final int FIXED_SERVER = 7;
+  private static final int JAVA_OF_FIXED_SERVER = 21;
+  private static final String SERVER = "server";
+  private static final String ENGINE = "engine";
+
+  private record Info(String serverVersion, Optional<Swarm> swarm) {}
+
+  private record Swarm(String localNodeState) {}
+
+  private Software() {}
+
+  /** The script has refused a Java before 17. */
+  static Finding java(int version, String arch) {
+    if (!Set.of("amd64", "aarch64").contains(arch)) {
+      return fail("java", "a node needs a Java for x86_64 or aarch64, not " + arch, "uname -m");
+    }
+    return ok("java", "Java " + version);
+  }
+
+  /**
+   * The build decides which server runs, and a newer Java does not change that.
+   *
+   * @param payara the major version of the server that was built in
+   * @param rebuilds whether this is a clone, which builds the server that suits its Java
+   */
+  static Finding server(Machine machine, int payara, int java, boolean rebuilds) {
+    String server = "Payara Micro " + payara;
+    List<String> remedy = new ArrayList<>();
+    if (java < JAVA_OF_FIXED_SERVER && (rebuilds || payara >= FIXED_SERVER)) {
+      remedy.add(machine.install(List.of("javac")));
+    }
+    if (payara >= FIXED_SERVER) {
+      return remedy.isEmpty()
+          ? ok(SERVER, server)
+          : new Finding(Level.FAIL, SERVER, server + " needs Java 21 or newer", remedy);
+    }
+    remedy.add(
+        rebuilds
+            ? "bin/waggle prepare   # with Java 21 or newer, after this clone's nodes have stopped"
+            : "make dist   # in a clone, with JDK 25; then install the +jre build, which has its own Java");
+    return new Finding(
+        Level.WARN,
+        SERVER,
+        "this build has " + server + ", which gets no security fixes, whichever Java runs it",
+        remedy);
+  }
+
+  static List<Finding> engine(Machine machine, NodeOptions node) {
+    List<Finding> findings = new ArrayList<>();
+    findings.add(
+        node.usesEngine()
+            ? engine(machine, node.engine())
+            : ok(ENGINE, "not needed with --runtime process"));
+    if (machine.program("docker").isEmpty()) {
+      findings.add(
+          warn(
+              "programs",
+              "the docker command is not installed",
+              machine.install(List.of("docker"))));
+    }
+    return findings;
+  }
+
+  private static Finding engine(Machine machine, String url) {
+    Path socket = Path.of(url.substring("unix://".length()));
+    String start = "systemctl enable --now docker";
+    if (!Files.exists(socket)) {
+      String text = "no Docker Engine at " + url + " (others: --engine, --runtime process)";
+      return machine.program("dockerd").isPresent()
+          ? fail(ENGINE, text, start)
+          : fail(ENGINE, text, machine.install(List.of("dockerd")), start);
+    }
+    if (!Files.isWritable(socket)) {
+      String user = System.getProperty("user.name");
+      return fail(
+          ENGINE,
+          "the user " + user + " may not use " + url,
+          "sudo usermod -aG docker " + quoted(user) + "   # then log in again");
+    }
+    String why;
+    try {
+      HttpAnswer answer = new LocalHttp(socket).get("/info", LIMIT);
+      if (answer.isSuccess()) {
+        return judged(machine, EngineJson.api().fromJson(answer.body(), Info.class), url);
+      }
+      why = "status " + answer.status();
+    } catch (IOException | MalformedJsonException e) {
+      why = String.valueOf(e.getMessage());
+    }
+    return fail(
+        ENGINE, "the engine at " + url + " does not answer: " + why, "systemctl restart docker");
+  }
+
+  private static Finding judged(Machine machine, Info info, String url) {
+    String engine = "Docker Engine " + info.serverVersion();
+    String major = info.serverVersion().replaceFirst("\\D.*", "");
+    if (major.matches("\\d{1,4}") && Integer.parseInt(major) < OLDEST_ENGINE) {
+      return fail(ENGINE, engine + " is older than 20.10", machine.install(List.of("dockerd")));
+    }
+    if (info.swarm().filter(own -> !own.localNodeState().matches("|inactive")).isPresent()) {
+      return warn(
+          ENGINE,
+          engine
+              + " is in Docker's own swarm, which uses the ports 2377 and 4789. Leave that swarm"
+              + " once its services have moved",
+          "docker -H " + quoted(url) + " swarm leave");
+    }
+    return ok(ENGINE, engine + " at " + url);
+  }
+}

@@ -1,0 +1,77 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.api.NetworkIpam;
+import dev.waggle.model.api.NetworkIpamConfig;
+import dev.waggle.model.net.OverlayPools;
+import dev.waggle.model.net.ReservedSubnets;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.spec.network.IpamConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One of Docker's networks with the subnets that it can have here, and what to say of the others.
+ */
+record CarriedPools(NetworkInspect network, List<String> notes) {
+  /**
+   * @param all the networks of both swarms
+   */
+  static CarriedPools of(NetworkInspect old, List<NetworkInspect> all) {
+    if (!NetworkSteps.isOverlay(old) || (old.ipam().pools().isPlain() && !old.enableIpv6())) {
+      return new CarriedPools(old, List.of());
+    }
+    List<Subnet> taken =
+        all.stream()
+            .filter(other -> !other.name().equals(old.name()))
+            .flatMap(other -> other.ipam().pools().ipv4().stream())
+            .map(OverlayPools.Pool::subnet)
+            .toList();
+    List<IpamConfig> kept = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
+    if (old.enableIpv6()) {
+      notes.add(
+          old.ingress()
+              ? "IPv6 clients reach its tasks by IPv6 here. A service that listens only on IPv4 needs the label dev.waggle.client-address=node."
+              : "Its names have IPv6 addresses here, too: let its servers listen on both families.");
+    }
+    for (IpamConfig pool : old.ipam().pools().configs()) {
+      if (pool.isIpv6()) {
+        continue; // each of Docker's engines chooses one for itself
+      }
+      kept.add(pool);
+      Optional<Subnet> span = new OverlayPools(kept).span();
+      if (kept.size() > 1 && span.filter(it -> fits(it, taken)).isEmpty()) {
+        kept.remove(pool);
+        notes.add(
+            "Its subnet %s is left out: it is too far from the first. If tasks need it, create the network yourself with one larger subnet."
+                .formatted(pool.subnet().orElse("")));
+      }
+    }
+    return new CarriedPools(with(old, kept), notes);
+  }
+
+  /** A network of this swarm without the IPv6 subnet, which is not copied. */
+  static NetworkInspect comparable(NetworkInspect own) {
+    return own.enableIpv6() && NetworkSteps.isOverlay(own)
+        ? with(own, own.ipam().pools().configs().stream().filter(pool -> !pool.isIpv6()).toList())
+        : own;
+  }
+
+  private static NetworkInspect with(NetworkInspect network, List<IpamConfig> pools) {
+    NetworkIpam ipam = network.ipam();
+    return network.withIpam(
+        new NetworkIpam(
+            ipam.driver(),
+            ipam.options(),
+            Optional.of(pools.stream().map(NetworkIpamConfig::of).toList()),
+            ipam.extra()));
+  }
+
+  private static boolean fits(Subnet span, List<Subnet> taken) {
+    return span.length() >= OverlayPools.WIDEST_SPAN
+        && ReservedSubnets.overlapping(span).isEmpty()
+        && taken.stream().noneMatch(span::overlaps);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.model.constraint.Constraint;
+import dev.waggle.model.constraint.ConstraintMatcher;
+import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import java.util.List;
+import java.util.Optional;
+
+/** A service's placement constraints. */
+final class Constraints {
+  private Constraints() {}
+
+  static List<String> of(ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
+  }
+
+  static ServiceSpec replaced(ServiceSpec spec, List<String> constraints) {
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    return constraints.equals(of(spec))
+        ? spec
+        : spec.withTaskTemplate(
+            task.withPlacement(task.placementOrDefault().withConstraints(constraints)));
+  }
+
+  /** The constraint, if it is about {@code node.id}. */
+  static Optional<Constraint> onNodeId(String expression) {
+    return ConstraintParser.parseAll(List.of(expression))
+        .map(all -> all.get(0))
+        .filter(constraint -> constraint.key().equalsIgnoreCase("node.id"));
+  }
+
+  static Optional<Node> node(Constraint onId, Inventory swarm) {
+    return swarm.nodes().stream()
+        .filter(node -> node.key().equalsIgnoreCase(onId.value()))
+        .findFirst();
+  }
+
+  /** The expression with the host's name in place of a node's id, which differs between swarms. */
+  static String byHostname(String expression, Inventory swarm) {
+    return onNodeId(expression)
+        .flatMap(
+            onId ->
+                node(onId, swarm)
+                    .map(node -> "node.hostname" + onId.operator().sign() + node.hostname()))
+        .orElse(expression);
+  }
+
+  static ServiceSpec byHostname(ServiceSpec spec, Inventory swarm) {
+    return replaced(spec, of(spec).stream().map(one -> byHostname(one, swarm)).toList());
+  }
+
+  /** Whether the node meets them all. The API tells its role only in its spec. */
+  static boolean allow(ServiceSpec spec, Node node) {
+    Node withRole =
+        node.withBookkeeping(Node.Bookkeeping.WORKER.withObservedRole(node.spec().wantedRole()));
+    return ConstraintParser.parseAll(of(spec))
+        .filter(all -> ConstraintMatcher.matches(withRole, all))
+        .isPresent();
+  }
+}

@@ -1,0 +1,78 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.json.EngineJson;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The fields in which two specs differ. It shows no value that could be a password. */
+final class Differences {
+  /** Lists that {@code docker service update} and {@code stack deploy} sort in different ways. */
+  private static final Set<String> UNORDERED =
+      Set.of("Env", "Mounts", "Secrets", "Configs", "Ports", "Networks", "Constraints");
+
+  private static final Set<String> SHOWN = Set.of("Image", "Subnet", "Gateway", "Driver");
+
+  private Differences() {}
+
+  static List<String> between(Object docker, Object here) {
+    List<String> found = new ArrayList<>();
+    compare("", "", tree(docker), tree(here), found);
+    return found;
+  }
+
+  private static Map<?, ?> tree(Object spec) {
+    return EngineJson.api().fromJson(EngineJson.api().toJsonBytes(spec), Map.class);
+  }
+
+  private static void compare(
+      String path, String key, @Nullable Object docker, @Nullable Object here, List<String> found) {
+    if (docker instanceof Map<?, ?> left && here instanceof Map<?, ?> right) {
+      Set<String> keys = new TreeSet<>();
+      left.keySet().forEach(name -> keys.add(name.toString()));
+      right.keySet().forEach(name -> keys.add(name.toString()));
+      for (String name : keys) {
+        String below = path.isEmpty() ? name : path + "." + name;
+        compare(below, name, left.get(name), right.get(name), found);
+      }
+    } else if (!Objects.equals(canonical(key, docker), canonical(key, here))) {
+      boolean shown = SHOWN.contains(key) || docker instanceof Number || docker instanceof Boolean;
+      if (docker == null || here == null) {
+        found.add(path + (docker == null ? " is set only here" : " is set only in Docker"));
+      } else {
+        found.add(path + (shown ? " is " + here + " here, " + docker + " in Docker" : " differs"));
+      }
+    }
+  }
+
+  /** JSON with sorted keys; null for what is absent, empty or off. */
+  private static @Nullable String canonical(String key, @Nullable Object value) {
+    if (value instanceof Map<?, ?> map) {
+      Map<String, String> members = new TreeMap<>();
+      map.forEach(
+          (name, member) -> {
+            String text = canonical(name.toString(), member);
+            if (text != null) {
+              members.put(name.toString(), text);
+            }
+          });
+      return members.isEmpty() ? null : members.toString();
+    }
+    if (value instanceof List<?> list) {
+      List<String> elements = new ArrayList<>();
+      list.forEach(element -> elements.add(String.valueOf(canonical("", element))));
+      if (UNORDERED.contains(key)) {
+        elements.sort(String::compareTo);
+      }
+      return elements.isEmpty() ? null : elements.toString();
+    }
+    // Newer clients write out flags that are off. Only Init has a default of the engine's.
+    boolean off = Boolean.FALSE.equals(value) && !key.equals("Init");
+    return value == null || off ? null : EngineJson.api().toJson(value);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.waggle.cli.migrate;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The plan of an import, in the order in which it is carried out. It creates what is missing, and
+ * replaces nothing that an operator may have chosen here.
+ *
+ * @param stopped whether all services are created without tasks
+ * @param newSubnets whether this swarm chooses the subnets that Docker took from its pool
+ */
+record ImportPlan(Inventory docker, boolean stopped, boolean newSubnets) {
+
+  List<Step> steps(Inventory here) throws Failure {
+    if (docker.swarm().id().equals(here.swarm().id())) {
+      throw new Failure("--from names this swarm itself: name a manager of Docker's swarm");
+    }
+    // The node would list Docker's networks as its own, and its engine has their names and subnets.
+    if (here.networks().stream()
+        .anyMatch(own -> docker.networks().stream().anyMatch(it -> it.id().equals(own.id())))) {
+      throw new Failure(
+          "this node's engine is still in Docker's swarm, and both would want the same names,"
+              + " subnets and ports: save that swarm with --save, and take the engine out of it");
+    }
+    List<Step> steps = new ArrayList<>();
+    steps.add(SwarmStep.of(docker.swarm(), here.swarm()));
+    steps.addAll(NodeSteps.of(docker, here));
+    steps.addAll(new NetworkSteps(docker, here, newSubnets).all());
+    steps.addAll(PayloadSteps.of(docker, here));
+    steps.addAll(ClusterVolumeSteps.of(docker, here, steps));
+    steps.addAll(new ServiceSteps(this, here, steps).all());
+    return List.copyOf(steps);
+  }
+}

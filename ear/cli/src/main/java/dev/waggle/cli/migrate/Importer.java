@@ -1,0 +1,130 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.cli.DockerClient;
+import dev.waggle.cli.migrate.Step.Action;
+import dev.waggle.cli.migrate.Step.Write;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The writer of this swarm. A plan with a refused step is computed again from the new state: a
+ * node's version may have moved on, or a second import may have been faster.
+ */
+final class Importer {
+  private static final int ATTEMPTS = 3;
+
+  /** A plan for any state of this swarm. */
+  interface Planner {
+    List<Step> steps(Inventory here) throws Failure;
+  }
+
+  /**
+   * The outcome.
+   *
+   * @param done the steps that were carried out
+   * @param refused the steps that the swarm refused, with its reason as their summary
+   */
+  record Outcome(List<Step> done, List<Step> refused) {}
+
+  private final DockerClient docker;
+  private final SwarmReader reader;
+
+  Importer(Path socket) {
+    this.docker = new DockerClient(socket, SwarmReader.TIMEOUT);
+    this.reader = new SwarmReader(socket);
+  }
+
+  Inventory here() throws Failure {
+    return reader.objects();
+  }
+
+  /**
+   * Carries out the steps that were shown, and nothing else.
+   *
+   * @throws Failure if it is open whether a write happened; nothing is sent after that one
+   */
+  Outcome apply(List<Step> shown, Planner planner) throws Failure {
+    Outcome outcome = persistently(shown, planner);
+    List<String> claimed =
+        outcome.done().stream()
+            .filter(step -> step.service().filter(Stopped::isStarting).isPresent())
+            .map(step -> step.subject().name())
+            .toList();
+    if (claimed.isEmpty()) {
+      return outcome;
+    }
+    Planner starts = here -> StartPlan.of(here, claimed);
+    List<Step> refused = new ArrayList<>(outcome.refused());
+    refused.addAll(persistently(starts.steps(here()), starts).refused());
+    return new Outcome(outcome.done(), refused);
+  }
+
+  private Outcome persistently(List<Step> shown, Planner planner) throws Failure {
+    List<Step> done = new ArrayList<>();
+    List<Step> refused = attempt(shown, done);
+    for (int i = 1; i < ATTEMPTS && !refused.isEmpty(); i++) {
+      Set<Step.Subject> open = new HashSet<>();
+      refused.forEach(step -> open.add(step.subject()));
+      List<Step> again =
+          planner.steps(here()).stream().filter(step -> open.contains(step.subject())).toList();
+      refused = attempt(again, done);
+      again.stream().filter(step -> step.action().leavesOut()).forEach(refused::add);
+    }
+    return new Outcome(done, refused);
+  }
+
+  private List<Step> attempt(List<Step> steps, List<Step> done) throws Failure {
+    List<Step> refused = new ArrayList<>();
+    Optional<Inventory> ids = Optional.empty();
+    for (Step step : steps.stream().filter(Step::changes).toList()) {
+      try {
+        for (Write write : step.writes()) {
+          send(write);
+        }
+        if (step.service().isPresent()) {
+          // Services come last, so by now all that they use has its id.
+          ids = ids.isPresent() ? ids : Optional.of(here());
+          create(step.service().get(), ids.get());
+        }
+        done.add(step);
+      } catch (Failure.Refused e) {
+        refused.add(
+            Step.of(step.subject().kind(), step.subject().name(), Action.REFUSED, e.line()));
+      }
+    }
+    return refused;
+  }
+
+  /** A missing network's name must not be sent: the swarm would try it as the start of an id. */
+  private void create(ServiceSpec named, Inventory here) throws Failure {
+    for (String network : References.networks(named)) {
+      if (here.network(network).isEmpty()) {
+        throw new Failure.Refused("network " + network + " not found");
+      }
+    }
+    send(Write.post("/services/create", References.byId(named, here)));
+  }
+
+  private void send(Write write) throws Failure {
+    try {
+      if (write.body().isPresent()) {
+        docker.post(write.path(), write.body().get());
+      } else {
+        docker.delete(write.path());
+      }
+    } catch (IOException e) {
+      if (e instanceof DockerClient.ErrorResponse error && !error.isUnavailable()) {
+        throw new Failure.Refused(SwarmReader.message(e));
+      }
+      throw new Failure(
+          "the import was interrupted (%s): run it again when the swarm answers, and it does the rest"
+              .formatted(SwarmReader.message(e)));
+    }
+  }
+}

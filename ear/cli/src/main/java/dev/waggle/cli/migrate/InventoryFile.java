@@ -1,0 +1,65 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.cli.PrivateFile;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.WholeFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/** An inventory in a file. It outlives Docker's last manager, and goes where no socket does. */
+record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
+  private static final long FORMAT = 1;
+  private static final long MOST_BYTES = 64L << 20;
+
+  /** Writes the whole file or none. Only its owner can read it: specs hold passwords. */
+  static void save(Inventory inventory, Instant now, Path file) throws Failure {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      throw new Failure(file + " exists: choose another name, or remove it");
+    }
+    try {
+      Path part = PrivateFile.partOf(file);
+      try {
+        try (FileChannel channel = PrivateFile.create(part)) {
+          EngineJson.api()
+              .writeJson(
+                  new InventoryFile(FORMAT, now, inventory), Channels.newOutputStream(channel));
+          channel.force(true);
+        }
+        Files.move(part, file);
+        WholeFile.syncDirectory(file.resolveSibling("."));
+      } finally {
+        Files.deleteIfExists(part);
+      }
+    } catch (IOException e) {
+      throw new Failure("cannot write " + file + ": check its directory and the free space");
+    }
+  }
+
+  static InventoryFile load(Path file) throws Failure {
+    InventoryFile loaded;
+    try (InputStream in = Files.newInputStream(file)) {
+      if (Files.size(file) > MOST_BYTES) {
+        throw new Failure(file + " is larger than 64 MB: it is not from waggle import --save");
+      }
+      loaded = EngineJson.api().fromJson(in, InventoryFile.class);
+    } catch (IOException e) {
+      throw new Failure("cannot read " + file + ": --from takes a saved file or unix:///PATH");
+    } catch (MalformedJsonException e) {
+      throw new Failure(file + " is damaged, or not from waggle import --save: save it again");
+    }
+    if (loaded.waggleImport() > FORMAT) {
+      throw new Failure(file + " was saved by a newer Waggle: import it with that version");
+    }
+    if (loaded.waggleImport() < FORMAT) {
+      throw new Failure(file + " is not from waggle import --save");
+    }
+    return loaded;
+  }
+}

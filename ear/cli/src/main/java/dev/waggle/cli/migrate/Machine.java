@@ -1,0 +1,64 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A node of Docker's swarm, and the nodes here that have its host name. A worker chooses that name
+ * itself, but not the address that it connects from. A manager has every secret anyway.
+ *
+ * @param known the node that is this machine, if there is no doubt
+ */
+record Machine(Node old, List<Node> named, Optional<Node> known) {
+  static Machine of(Node old, Inventory docker, Inventory here) {
+    List<Node> named = here.allNamed(old.hostname());
+    boolean unique = docker.allNamed(old.hostname()).size() == 1;
+    return new Machine(
+        old,
+        named,
+        named.stream()
+            .filter(node -> named.size() == 1)
+            .filter(node -> isAt(old, node) || unique && node.spec().wantedRole() == Role.MANAGER)
+            .findFirst());
+  }
+
+  private static boolean isAt(Node old, Node node) {
+    String address = node.status().addr().orElse("");
+    return !address.isEmpty() && !address.startsWith("127.") && address.equals(address(old));
+  }
+
+  /** Docker's status of a manager may say 0.0.0.0 or 127.0.0.1. */
+  private static String address(Node old) {
+    return old.managerStatus()
+        .map(manager -> manager.addr().replaceAll("^\\[|]?:\\d+$", ""))
+        .or(() -> old.status().addr())
+        .orElse("");
+  }
+
+  /** Such as {@code ID (host2 at 10.0.0.2)}. */
+  static String shown(Node node) {
+    return "%s (%s at %s)"
+        .formatted(node.id(), node.hostname(), node.status().addr().orElse("no address"));
+  }
+
+  /** The one node that has the name, but is not known to be this machine. */
+  Optional<Node> candidate() {
+    return named.stream().filter(node -> named.size() == 1 && known.isEmpty()).findFirst();
+  }
+
+  /** Why no node is {@link #known}, and what to do. */
+  String doubt() {
+    if (named.isEmpty()) {
+      return old.hostname() + " has not joined. Run the import again when it has.";
+    }
+    String nodes = named.stream().map(Machine::shown).collect(Collectors.joining(", "));
+    return named.size() > 1
+        ? "Several nodes have this host name: %s. Remove or rename all but %s's, which was at %s."
+            .formatted(nodes, old.hostname(), address(old))
+        : "Any worker can take a host name, and %s was at %s in Docker. If node %s is that machine:"
+            .formatted(old.hostname(), address(old), nodes);
+  }
+}

@@ -1,0 +1,279 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.cli.migrate.Step.Action;
+import dev.waggle.cli.migrate.Step.Kind;
+import dev.waggle.cli.migrate.Step.Write;
+import dev.waggle.model.api.NetworkCreateRequest;
+import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.api.NetworkIpam;
+import dev.waggle.model.api.NetworkIpamConfig;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.IpamOptions;
+import dev.waggle.model.spec.network.NetworkSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The networks. They keep their subnets, because proxies and databases have them in their settings.
+ * They do not keep their VXLAN ids, which this swarm may have given away.
+ */
+final class NetworkSteps {
+  private static final String VXLAN_ID = "com.docker.network.driver.overlay.vxlanid_list";
+  private static final Set<String> LOCAL_DRIVERS = Set.of("bridge", "ipvlan", "macvlan");
+  private static final int LONGEST_PREFIX = 29;
+
+  private final Inventory docker;
+  private final Inventory here;
+  private final boolean newSubnets;
+
+  /** The networks here whose subnets stay taken. */
+  private final List<NetworkInspect> staying;
+
+  NetworkSteps(Inventory docker, Inventory here, boolean newSubnets) {
+    this.docker = docker;
+    this.here = here;
+    this.newSubnets = newSubnets;
+    this.staying = new ArrayList<>(here.networks());
+  }
+
+  /** Ingress comes first and may free a subnet. Those without one come last and take the rest. */
+  List<Step> all() {
+    List<Step> steps = new ArrayList<>();
+    docker.ingress().map(old -> fitted(old, this::ingress)).ifPresent(steps::add);
+    docker.networks().stream()
+        .filter(network -> !network.ingress())
+        .sorted(Comparator.comparing(network -> !keepsSubnet(network)))
+        .map(old -> fitted(old, this::network))
+        .forEach(steps::add);
+    return steps;
+  }
+
+  private Step fitted(NetworkInspect old, Function<NetworkInspect, Step> step) {
+    CarriedPools carried =
+        CarriedPools.of(
+            old, Stream.concat(docker.networks().stream(), here.networks().stream()).toList());
+    return step.apply(carried.network()).noting(carried.notes());
+  }
+
+  private Step network(NetworkInspect old) {
+    return here.network(old.name()).map(own -> compared(old, own)).orElseGet(() -> created(old));
+  }
+
+  private Step ingress(NetworkInspect old) {
+    Optional<NetworkInspect> present = here.ingress();
+    if (present.isEmpty()) {
+      return created(old);
+    }
+    NetworkInspect own = present.get();
+    Step compared = compared(old, own);
+    boolean used =
+        here.services().stream()
+            .anyMatch(
+                it -> it.spec().endpointSpec().filter(EndpointSpec::needsIngress).isPresent());
+    if (compared.action() == Action.SAME || used || !isDefaultIngress(own, here.swarm())) {
+      return compared;
+    }
+    staying.remove(own);
+    Step created = created(old);
+    if (!created.changes()) {
+      staying.add(own);
+      return compared.noting(List.of("Docker's cannot be copied: " + created.summary() + "."));
+    }
+    return created
+        .noting(List.of("It replaces this swarm's default ingress network."))
+        .writing(new Write("/networks/" + own.id(), Optional.empty()), created.writes().get(0));
+  }
+
+  private Step compared(NetworkInspect old, NetworkInspect own) {
+    // No manager shows the options and pools of a network with a local driver.
+    boolean subnets = isOverlay(old) && keepsSubnet(old);
+    NetworkInspect shown =
+        isOverlay(old) ? old : old.withOptions(own.options()).withIpam(own.ipam());
+    return Step.compared(
+        Kind.NETWORK,
+        old.name(),
+        Differences.between(
+            request(shown, subnets), request(CarriedPools.comparable(own), subnets)));
+  }
+
+  private Step created(NetworkInspect old) {
+    Optional<String> refusal = unsupported(old).or(() -> overlap(old));
+    if (refusal.isPresent()) {
+      return Step.of(Kind.NETWORK, old.name(), Action.REFUSED, refusal.get())
+          .noting(List.of("Create a network of this name yourself, and its services follow."));
+    }
+    String summary =
+        old.driver()
+            + pools(old).stream()
+                .filter(any -> keepsSubnet(old))
+                .map(pool -> " " + pool.subnet().orElse(""))
+                .collect(Collectors.joining());
+    return Step.of(Kind.NETWORK, old.name(), Action.CREATE, summary)
+        .noting(notes(old))
+        .writing(Write.post("/networks/create", request(old, keepsSubnet(old))));
+  }
+
+  private static List<String> notes(NetworkInspect old) {
+    String from = old.configFrom().network().orElse("");
+    if (!from.isEmpty()) {
+      return List.of("Each machine needs its own configuration network " + from + ".");
+    }
+    if (!isOverlay(old) && !hasAddressDriver(old)) {
+      return List.of(
+          "Docker shows its options and subnet only in tasks, and it has none. If it had any,"
+              + " create it yourself first.");
+    }
+    return options(old).containsKey("encrypted")
+        ? List.of("It is encrypted by WireGuard here: nodes need wireguard-tools and 51871/udp.")
+        : List.of();
+  }
+
+  private static Optional<String> unsupported(NetworkInspect old) {
+    if (hasLocalDriver(old)) {
+      return Optional.empty();
+    }
+    if (!isOverlay(old) || !addressDriver(old).equals("default")) {
+      return Optional.of("network and IPAM plugins are not supported");
+    }
+
+    return subnet(old)
+        .filter(subnet -> subnet.length() > LONGEST_PREFIX)
+        .map(subnet -> subnet + " is too small: an overlay network needs a /" + LONGEST_PREFIX);
+  }
+
+  private Optional<String> overlap(NetworkInspect old) {
+    Optional<Subnet> wanted = subnet(old).filter(any -> keepsSubnet(old));
+    String advice = isFromPool(old, docker.swarm()) ? ": --new-subnets chooses another" : "";
+    return wanted.flatMap(
+        subnet ->
+            staying.stream()
+                .filter(own -> subnet(own).filter(subnet::overlaps).isPresent())
+                .map(own -> subnet + " overlaps the network " + own.name() + " here" + advice)
+                .findFirst());
+  }
+
+  private boolean keepsSubnet(NetworkInspect old) {
+    return !isDefaultIngress(old, docker.swarm())
+        && !(newSubnets && isFromPool(old, docker.swarm()));
+  }
+
+  /** The API does not tell who chose a subnet. This one looks as if the swarm did. */
+  private static boolean isFromPool(NetworkInspect network, Inventory.Swarm swarm) {
+    return isOverlay(network)
+        && pools(network).stream().allMatch(pool -> pool.ipRange().orElse("").isEmpty())
+        && subnet(network)
+            .filter(subnet -> subnet.length() == swarm.poolPrefix())
+            .filter(
+                subnet ->
+                    swarm.pools().stream()
+                        .flatMap(pool -> Subnet.parse(pool).stream())
+                        .anyMatch(subnet::overlaps))
+            .isPresent();
+  }
+
+  private static boolean isDefaultIngress(NetworkInspect network, Inventory.Swarm swarm) {
+    return network.ingress()
+        && network.name().equals("ingress")
+        && !network.enableIpv6()
+        && options(network).isEmpty()
+        && network.labels().orElse(Map.of()).isEmpty()
+        && isFromPool(network, swarm)
+        && subnet(network)
+            .map(Subnet::first)
+            .equals(Subnet.parse(swarm.pools().get(0)).map(Subnet::first));
+  }
+
+  private static NetworkCreateRequest request(NetworkInspect network, boolean withSubnets) {
+    NetworkIpam ipam =
+        new NetworkIpam(
+            Optional.of(addressDriver(network)),
+            network.ipam().options(),
+            Optional.of(withSubnets ? pools(network) : List.of()),
+            Extra.NONE);
+    boolean configured = !network.configFrom().network().orElse("").isEmpty();
+    return new NetworkCreateRequest(
+        Optional.of(network.name()),
+        Optional.empty(),
+        Optional.of(network.driver()),
+        Optional.of("swarm"),
+        Optional.empty(),
+        Optional.of(network.enableIpv6()),
+        Optional.of(ipam).filter(any -> !configured),
+        Optional.of(network.internal()),
+        Optional.of(network.attachable()),
+        Optional.of(network.ingress()),
+        Optional.empty(),
+        Optional.of(network.configFrom()).filter(any -> configured),
+        Optional.of(options(network)),
+        Optional.of(network.labels().orElse(Map.of())),
+        Extra.NONE);
+  }
+
+  /** A network of a local driver with the options and pools of its spec, if a task has shown it. */
+  static NetworkInspect completed(NetworkInspect network, Map<String, NetworkSpec> specs) {
+    NetworkSpec spec = specs.get(network.id());
+    if (spec == null || isOverlay(network)) {
+      return network;
+    }
+    Optional<Driver> driver = spec.ipamOptions().flatMap(IpamOptions::driver);
+    List<NetworkIpamConfig> pools =
+        spec.ipamOptions().flatMap(IpamOptions::configs).orElse(List.of()).stream()
+            .map(NetworkIpamConfig::of)
+            .toList();
+    return network
+        .withOptions(spec.driverConfiguration().flatMap(Driver::options))
+        .withIpam(
+            new NetworkIpam(
+                Optional.of(driver.flatMap(Driver::name).orElse("default")),
+                driver.flatMap(Driver::options),
+                Optional.of(pools),
+                Extra.NONE));
+  }
+
+  static boolean hasLocalDriver(NetworkInspect network) {
+    return LOCAL_DRIVERS.contains(network.driver());
+  }
+
+  static boolean isOverlay(NetworkInspect network) {
+    return network.driver().equals(OverlayLabels.DRIVER);
+  }
+
+  private static boolean hasAddressDriver(NetworkInspect network) {
+    return !network.ipam().driver().orElse("").isEmpty();
+  }
+
+  private static String addressDriver(NetworkInspect network) {
+    return network.ipam().driver().filter(name -> !name.isEmpty()).orElse("default");
+  }
+
+  private static Map<String, String> options(NetworkInspect network) {
+    Map<String, String> options = new TreeMap<>(network.options().orElse(Map.of()));
+    options.remove(VXLAN_ID);
+    return options;
+  }
+
+  private static List<NetworkIpamConfig> pools(NetworkInspect network) {
+    return network.ipam().config().orElse(List.of());
+  }
+
+  private static Optional<Subnet> subnet(NetworkInspect network) {
+    return isOverlay(network)
+        ? network.ipam().pools().span()
+        : pools(network).stream()
+            .findFirst()
+            .flatMap(NetworkIpamConfig::subnet)
+            .flatMap(Subnet::parse);
+  }
+}

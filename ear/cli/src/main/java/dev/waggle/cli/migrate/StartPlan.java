@@ -1,0 +1,56 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.cli.migrate.Step.Action;
+import dev.waggle.cli.migrate.Step.Kind;
+import dev.waggle.cli.migrate.Step.Write;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.List;
+
+/** The plan of {@code import --start}: which stopped services get their tasks back. */
+final class StartPlan {
+  static final String STACK = "com.docker.stack.namespace";
+
+  private StartPlan() {}
+
+  /**
+   * A step for each stopped service that is meant.
+   *
+   * @param names of services or stacks; none means all
+   */
+  static List<Step> of(Inventory here, List<String> names) throws Failure {
+    for (String name : names) {
+      if (here.services().stream().noneMatch(service -> isMeant(service, name))) {
+        throw new Failure("no service or stack " + name + " here: see docker service ls");
+      }
+    }
+    return here.services().stream()
+        .filter(service -> Stopped.is(service.spec()))
+        .filter(service -> names.isEmpty() || names.stream().anyMatch(n -> isMeant(service, n)))
+        .map(
+            service ->
+                step(service, names.contains(service.name()), here)
+                    .noting(Pins.dead(Stopped.start(service.spec()), here)))
+        .toList();
+  }
+
+  private static boolean isMeant(Service service, String name) {
+    return service.name().equals(name) || name.equals(service.spec().labelsOrEmpty().get(STACK));
+  }
+
+  static Step step(Service service, boolean named, Inventory here) {
+    ServiceSpec started = Stopped.start(service.spec());
+    String size = Stopped.size(started);
+    String reason = service.spec().labelsOrEmpty().getOrDefault(Stopped.BY_NAME, "");
+    if (!named && !reason.isEmpty()) {
+      return Step.of(Kind.SERVICE, service.name(), Action.LATER, size)
+          .noting(List.of("It starts only if you name it: " + reason + "."));
+    }
+    List<String> risk = Volumes.risk(service.spec(), here);
+    if (!risk.isEmpty()) {
+      return Step.of(Kind.SERVICE, service.name(), Action.WAITS, size).noting(risk);
+    }
+    return Step.of(Kind.SERVICE, service.name(), Action.START, size)
+        .writing(Write.update(service, started));
+  }
+}

@@ -1,0 +1,217 @@
+package dev.waggle.cli.migrate;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Comparator.comparing;
+
+import dev.waggle.cli.DockerClient;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.model.api.NetworkInspect;
+import dev.waggle.model.api.VolumeInspect;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.network.NetworkSpec;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * A manager's socket, for reading. This is the only class that gets Docker's socket, and it sends
+ * nothing but GET. Paths have no API version, so that each engine answers with all its fields.
+ */
+final class SwarmReader {
+  static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  private record Info(Membership swarm) {}
+
+  private record Membership(
+      String localNodeState, boolean controlAvailable, String error, Inventory.Swarm cluster) {}
+
+  private record Listed(List<VolumeInspect> volumes) {}
+
+  private record Identified(String id) {}
+
+  private record Task(
+      String id,
+      Instant createdAt,
+      long slot,
+      String nodeId,
+      Status status,
+      List<Attachment> networksAttachments) {
+    String place() {
+      return slot == 0 ? nodeId : Long.toString(slot);
+    }
+
+    boolean isRunning() {
+      return status.state().equals("running");
+    }
+  }
+
+  private record Status(String state, Container containerStatus) {}
+
+  private record Container(String containerId) {}
+
+  private record Attachment(Attached network) {}
+
+  private record Attached(String id, NetworkSpec spec) {}
+
+  private final Path socket;
+  private final DockerClient docker;
+
+  SwarmReader(Path socket) {
+    this.socket = socket;
+    this.docker = new DockerClient(socket, TIMEOUT);
+  }
+
+  /** The objects, without asking for tasks. */
+  Inventory objects() throws Failure {
+    Inventory.Swarm swarm = swarm();
+    // Services come first: what they use cannot be removed before it is read.
+    List<Service> services =
+        sorted("/services?status=true", Service.class, Service::name).stream()
+            .map(Service::withoutPreviousSpec)
+            .toList();
+    return new Inventory(
+        swarm,
+        sorted("/nodes", Node.class, Node::hostname),
+        sorted("/networks", NetworkInspect.class, NetworkInspect::name).stream()
+            .filter(network -> network.scope().equals("swarm"))
+            .filter(net -> !net.labels().orElse(Map.of()).containsKey(OverlayLabels.EXTENSION))
+            .toList(),
+        predefined(),
+        sorted("/configs", Config.class, config -> config.spec().nameOrEmpty()),
+        sorted("/secrets", Secret.class, secret -> secret.spec().nameOrEmpty()),
+        services,
+        List.of(),
+        volumes());
+  }
+
+  private List<VolumeInspect> volumes() throws Failure {
+    return one("/volumes", Listed.class).volumes().stream()
+        .filter(volume -> volume.clusterVolume().isPresent())
+        .sorted(comparing(VolumeInspect::name))
+        .toList();
+  }
+
+  /**
+   * The objects, and what only tasks tell: where volumes and secrets are, and the options of
+   * networks with a local driver, which a manager omits from the network itself.
+   */
+  Inventory everything() throws Failure {
+    Inventory read = objects();
+    List<Inventory.Placed> placed = new ArrayList<>();
+    Map<String, NetworkSpec> specs = new TreeMap<>();
+    for (Service service : read.services()) {
+      if (needsTasks(service, read)) {
+        String filter = "{\"service\":{\"" + service.key() + "\":true}}";
+        List<Task> tasks = list("/tasks?filters=" + URLEncoder.encode(filter, UTF_8), Task.class);
+        placed.addAll(placed(service, tasks, read));
+        tasks.stream()
+            .flatMap(task -> task.networksAttachments().stream())
+            .forEach(attached -> specs.put(attached.network().id(), attached.network().spec()));
+      }
+    }
+    return new Inventory(
+        read.swarm(),
+        read.nodes(),
+        read.networks().stream().map(network -> NetworkSteps.completed(network, specs)).toList(),
+        read.predefined(),
+        read.configs(),
+        read.secrets(),
+        read.services(),
+        placed,
+        read.volumes());
+  }
+
+  private static boolean needsTasks(Service service, Inventory read) {
+    return !Volumes.local(service.spec()).isEmpty()
+        || !References.container(service.spec()).secretsOrEmpty().isEmpty()
+        || References.networks(References.byName(service.spec(), read)).stream()
+            .flatMap(name -> read.network(name).stream())
+            .anyMatch(NetworkSteps::hasLocalDriver);
+  }
+
+  private static List<Inventory.Placed> placed(Service service, List<Task> tasks, Inventory read) {
+    Map<String, Task> last = new TreeMap<>();
+    tasks.stream()
+        .filter(task -> !task.status().containerStatus().containerId().isEmpty())
+        .sorted(comparing(Task::isRunning).thenComparing(Task::createdAt))
+        .forEach(task -> last.put(task.place(), task));
+    List<Inventory.Placed> placed = new ArrayList<>();
+    for (Task task : last.values()) {
+      String container = service.name() + "." + task.place() + "." + task.id();
+      read.nodes().stream()
+          .filter(node -> node.key().equals(task.nodeId()))
+          .map(
+              node ->
+                  new Inventory.Placed(
+                      service.name(), node.hostname(), container, task.isRunning()))
+          .forEach(placed::add);
+    }
+    return placed;
+  }
+
+  private Inventory.Swarm swarm() throws Failure {
+    Membership member = one("/info", Info.class).swarm();
+    String node = "the node at " + socket;
+    if (member.localNodeState().equals("locked")) {
+      throw new Failure(node + " is locked: run docker swarm unlock there");
+    }
+    if (member.localNodeState().equals("inactive")) {
+      throw new Failure(node + " is in no swarm: use a manager, or run docker swarm init or join");
+    }
+    if (!member.error().isEmpty()) {
+      throw new Failure(node + " cannot serve: " + member.error());
+    }
+    if (!member.controlAvailable()) {
+      throw new Failure(node + " is not a manager: use a manager's socket");
+    }
+    return member.cluster();
+  }
+
+  /** No list has them. */
+  private Map<String, String> predefined() throws Failure {
+    Map<String, String> names = new TreeMap<>();
+    for (String name : List.of("bridge", "host")) {
+      names.put(one("/networks/" + name + "?scope=swarm", Identified.class).id(), name);
+    }
+    return names;
+  }
+
+  private <T> List<T> sorted(String path, Class<T> type, Function<T, String> name) throws Failure {
+    return list(path, type).stream().sorted(Comparator.comparing(name)).toList();
+  }
+
+  private <T> T one(String path, Class<T> type) throws Failure {
+    return get(path, at -> docker.get(at, type));
+  }
+
+  private <T> List<T> list(String path, Class<T> type) throws Failure {
+    return get(path, at -> docker.list(at, type));
+  }
+
+  private <T> T get(String path, DockerClient.Call<T> call) throws Failure {
+    try {
+      return call.at(path);
+    } catch (IOException | MalformedJsonException e) {
+      throw new Failure(
+          "cannot read %s from %s: %s. Check that a manager runs there, and that you may use its socket"
+              .formatted(path.replaceFirst("\\?.*", ""), socket, message(e)));
+    }
+  }
+
+  /** Without the prefix that Docker's gRPC adds. */
+  static String message(Exception failure) {
+    return String.valueOf(failure.getMessage()).replaceFirst("^rpc error: code = \\w+ desc = ", "");
+  }
+}

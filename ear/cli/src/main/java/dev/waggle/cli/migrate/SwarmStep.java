@@ -1,0 +1,120 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.cli.migrate.Step.Action;
+import dev.waggle.cli.migrate.Step.Kind;
+import dev.waggle.cli.migrate.Step.Write;
+import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.cluster.RaftSettings;
+import dev.waggle.model.spec.cluster.TaskDefaults;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** The swarm's settings. Harmless ones are copied where this swarm still has its default. */
+final class SwarmStep {
+  private final ClusterSpec docker;
+  private final List<String> copied = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+  private ClusterSpec wanted;
+
+  private SwarmStep(ClusterSpec docker, ClusterSpec here) {
+    this.docker = docker;
+    this.wanted = here;
+  }
+
+  static Step of(Inventory.Swarm docker, Inventory.Swarm here) {
+    SwarmStep step = new SwarmStep(docker.spec(), here.spec());
+    step.copyHarmless();
+    step.noteOthers();
+    if (!initOptions(docker).equals(initOptions(here))) {
+      step.notes.add("Only swarm init sets these. Docker has: " + initOptions(docker));
+    }
+    if (step.copied.isEmpty()) {
+      return Step.compared(Kind.SWARM, "settings", step.notes);
+    }
+    return Step.of(Kind.SWARM, "settings", Action.UPDATE, String.join(", ", step.copied))
+        .noting(step.notes)
+        .writing(Write.post("/swarm/update?version=" + here.version().index(), step.wanted));
+  }
+
+  private void copyHarmless() {
+    copy(
+        "task history limit",
+        ClusterSpec::taskHistoryRetentionLimit,
+        spec -> spec.withOrchestration(docker.orchestration()));
+    copy(
+        "certificate expiry",
+        ClusterSpec::nodeCertExpiry,
+        spec ->
+            spec.withCaConfig(
+                spec.caConfig()
+                    .orElse(CaConfig.DEFAULT)
+                    .withNodeCertExpiry(Optional.of(docker.nodeCertExpiry()))));
+    copy(
+        "default log driver",
+        spec -> spec.taskDefaults().flatMap(TaskDefaults::logDriver),
+        spec -> spec.withTaskDefaults(docker.taskDefaults()));
+    copy("labels", ClusterSpec::labelsOrEmpty, spec -> spec.withLabels(docker.labels()));
+  }
+
+  private void copy(String name, Function<ClusterSpec, ?> value, UnaryOperator<ClusterSpec> set) {
+    if (value.apply(wanted).equals(value.apply(docker))) {
+      return;
+    }
+    if (value.apply(wanted).equals(value.apply(ClusterSpec.DEFAULT))) {
+      wanted = set.apply(wanted);
+      copied.add(name);
+    } else {
+      notes.add("This swarm keeps its own " + name + ".");
+    }
+  }
+
+  private void noteOthers() {
+    if (docker.autoLockManagers() && !wanted.autoLockManagers()) {
+      notes.add("Docker's managers have autolock. Turn it on here, and store the new key:");
+      notes.add("  docker swarm update --autolock");
+    }
+    if (!docker.heartbeatPeriod().equals(wanted.heartbeatPeriod())) {
+      notes.add(
+          "Docker has another heartbeat. Here a longer one delays every failover. To copy it:");
+      notes.add(
+          "  docker swarm update --dispatcher-heartbeat "
+              + docker.heartbeatPeriod().toMillis()
+              + "ms");
+    }
+    Optional<Long> interval = docker.raft().flatMap(RaftSettings::snapshotInterval);
+    if (interval.isPresent()
+        && !interval.equals(wanted.raft().flatMap(RaftSettings::snapshotInterval))) {
+      notes.add("Docker has another snapshot interval. To copy it:");
+      notes.add("  docker swarm update --snapshot-interval " + interval.get());
+    }
+    if (!docker.externalCas().isEmpty() && wanted.externalCas().isEmpty()) {
+      notes.add(
+          "Docker has an external CA. To use it here, with its root certificate in root.pem (this replaces the join tokens):");
+      notes.add(
+          "  docker swarm ca --rotate --ca-cert root.pem"
+              + docker.externalCas().stream()
+                  .flatMap(ca -> ca.url().stream())
+                  .distinct()
+                  .map(
+                      url ->
+                          " --external-ca 'protocol=cfssl,url="
+                              + url.replace("'", "%27").replace(",", "%2C")
+                              + "'")
+                  .collect(Collectors.joining()));
+    }
+  }
+
+  /** A swarm from before these options shows none, and has their defaults. */
+  private static String initOptions(Inventory.Swarm swarm) {
+    return "--default-addr-pool %s --default-addr-pool-mask-length %d --data-path-port %d"
+        .formatted(
+            String.join(",", swarm.pools()),
+            swarm.poolPrefix(),
+            swarm.dataPathPort() == 0 ? 4789 : swarm.dataPathPort());
+  }
+}

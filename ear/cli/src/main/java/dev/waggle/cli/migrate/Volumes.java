@@ -1,0 +1,115 @@
+package dev.waggle.cli.migrate;
+
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.spec.volume.VolumeOptions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Volumes on one machine's disk. On any other machine the engine creates an empty volume of that
+ * name, and a database starts without its data and without an error.
+ */
+final class Volumes {
+  private static final Set<String> REMOTE = Set.of("nfs", "nfs4", "cifs", "ceph");
+
+  private Volumes() {}
+
+  /** Their names. A global service has none to lose: each of its tasks has its own node's. */
+  static List<String> local(ServiceSpec spec) {
+    return References.container(spec).mountsOrEmpty().stream()
+        .filter(mount -> Stopped.isCounted(spec) && isLocal(mount))
+        .flatMap(mount -> mount.source().filter(name -> !name.isEmpty()).stream())
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isLocal(Mount mount) {
+    Optional<Driver> driver = mount.volumeOptions().flatMap(VolumeOptions::driverConfig);
+    String type = driver.flatMap(Driver::options).orElse(Map.of()).getOrDefault("type", "");
+    return mount.kind().equals(Optional.of(MountType.VOLUME))
+        && Set.of("", "local").contains(driver.flatMap(Driver::name).orElse(""))
+        && !REMOTE.contains(type);
+  }
+
+  private static boolean takesTasks(String host, Inventory here) {
+    return here.nodesNamed(host).stream()
+        .filter(node -> node.status().state() == NodeState.READY)
+        .anyMatch(node -> node.spec().availabilityOrDefault() == Availability.ACTIVE);
+  }
+
+  /** Why a stopped service could miss its data, and what to do; empty if it cannot. */
+  static List<String> risk(ServiceSpec stopped, Inventory here) {
+    String label = stopped.labelsOrEmpty().getOrDefault(Stopped.VOLUMES, "");
+    if (label.isEmpty()) {
+      return List.of();
+    }
+    Set<String> hosts = new TreeSet<>(List.of(label.split(",", -1)));
+    ServiceSpec started = Stopped.start(stopped);
+    Set<String> allowed =
+        here.nodes().stream()
+            .filter(node -> Constraints.allow(started, node))
+            .map(Node::hostname)
+            .collect(Collectors.toCollection(TreeSet::new));
+    String update = "  docker service update --detach ";
+    String copied = update + "--label-rm " + Stopped.VOLUMES + " " + stopped.nameOrEmpty();
+    String data = "Its volumes are on " + String.join(", ", hosts);
+    List<String> twins =
+        hosts.stream()
+            .map(here::allNamed)
+            .filter(nodes -> nodes.size() > 1)
+            .flatMap(List::stream)
+            .map(Machine::shown)
+            .toList();
+    if (!twins.isEmpty()) {
+      return List.of(
+          data + ", and several nodes have one host name: " + String.join(", ", twins) + ".",
+          "Remove or rename those that are not the machine with the data.");
+    }
+    List<String> lacking =
+        hosts.stream().filter(host -> !allowed.contains(host) || !takesTasks(host, here)).toList();
+    if (!lacking.isEmpty()) {
+      return List.of(
+          data
+              + ". It waits until "
+              + String.join(", ", lacking)
+              + " has joined, is active and meets its constraints.",
+          "If you have copied the data to other machines:",
+          copied);
+    }
+    allowed.removeAll(hosts);
+    if (allowed.isEmpty()) {
+      return List.of();
+    }
+    List<Node> homes = hosts.stream().map(here::allNamed).flatMap(List::stream).toList();
+    List<String> pins =
+        homes.size() == 1
+            ? List.of("node.id==" + homes.get(0).id())
+            : allowed.stream()
+                .map(here::allNamed)
+                .flatMap(List::stream)
+                .map(node -> "node.id!=" + node.id())
+                .toList();
+    return List.of(
+        data + ", but it could start with empty ones on " + String.join(", ", allowed) + ".",
+        "Pin it to "
+            + homes.stream().map(Machine::shown).collect(Collectors.joining(", "))
+            + ", here and in its stack file:",
+        update
+            + pins.stream()
+                .map(pin -> "--constraint-add " + Text.quoted(pin) + " ")
+                .collect(Collectors.joining())
+            + stopped.nameOrEmpty(),
+        "Or, if it may start there:",
+        copied);
+  }
+}

@@ -1,0 +1,108 @@
+package dev.waggle.cli.policy;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.model.policy.GoDuration;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A setting of the swarm, as it is typed and shown. */
+enum Setting {
+  REBALANCE("rebalance", "Rebalance", "on", "move tasks to nodes that join or come back"),
+  CLEANUP("cleanup", "Cleanup", "on", "remove pulled images that no service needs"),
+  CLEANUP_AFTER("cleanup-after", "CleanupAfter", "48h", "how long such an image must be unused"),
+  IPV6("ipv6", "IPv6", "on", "published ports answer on IPv6, too"),
+  GRACE(
+      "grace", "Grace", "90s", "how long a silent node keeps its tasks while its machine is alive");
+
+  private static final Pattern DAYS = Pattern.compile("^(\\d{1,6})d");
+
+  /** The API counts nanoseconds in 64 bits. */
+  private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
+
+  /** The leader's answer. An older one leaves out what it does not know. */
+  record Values(
+      Optional<Boolean> rebalance,
+      Optional<Boolean> cleanup,
+      Optional<Duration> cleanupAfter,
+      Optional<Boolean> ipv6,
+      Optional<Duration> grace) {}
+
+  final String word;
+  final String field;
+  final String meaning;
+  private final String example;
+
+  Setting(String word, String field, String example, String meaning) {
+    this.word = word;
+    this.field = field;
+    this.example = example;
+    this.meaning = meaning;
+  }
+
+  static Setting named(String name) throws Failure {
+    for (Setting setting : values()) {
+      if (name.equalsIgnoreCase(setting.word) || name.equalsIgnoreCase(setting.field)) {
+        return setting;
+      }
+    }
+    String all = Stream.of(values()).map(one -> one.word).collect(Collectors.joining(", "));
+    throw Failure.usage("unknown setting \"" + name + "\": there are " + all);
+  }
+
+  Optional<?> in(Values values) {
+    return switch (this) {
+      case REBALANCE -> values.rebalance();
+      case CLEANUP -> values.cleanup();
+      case CLEANUP_AFTER -> values.cleanupAfter();
+      case IPV6 -> values.ipv6();
+      case GRACE -> values.grace();
+    };
+  }
+
+  /** A Boolean or a Duration. The leader checks the range. */
+  Object parse(String text) throws Failure {
+    boolean isSwitch = this == REBALANCE || this == CLEANUP || this == IPV6;
+    String lower = text.toLowerCase(Locale.ROOT);
+    Optional<?> value = isSwitch ? onOrOff(lower) : duration(lower);
+    return value.orElseThrow(
+        () ->
+            Failure.usage(
+                "%s needs %s, like %s=%s"
+                    .formatted(word, isSwitch ? "on or off" : "a duration", word, example)));
+  }
+
+  private static Optional<Boolean> onOrOff(String text) {
+    return switch (text) {
+      case "on", "true" -> Optional.of(true);
+      case "off", "false" -> Optional.of(false);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Duration> duration(String text) {
+    String inHours =
+        DAYS.matcher(text).replaceFirst(days -> Long.parseLong(days.group(1)) * 24 + "h");
+    return GoDuration.parse(inHours).filter(time -> time.compareTo(LONGEST) <= 0);
+  }
+
+  /** As it can be typed: {@code on}, {@code 7d}, {@code 90s}. */
+  static String show(Object value) {
+    if (!(value instanceof Duration time)) {
+      return value.equals(true) ? "on" : "off";
+    }
+    if (time.toMillisPart() != 0) {
+      return time.toMillis() + "ms";
+    }
+    if (time.toSecondsPart() != 0) {
+      return time.toSeconds() + "s";
+    }
+    if (time.toMinutesPart() != 0) {
+      return time.toMinutes() + "m";
+    }
+    return time.toHoursPart() != 0 ? time.toHours() + "h" : time.toDays() + "d";
+  }
+}

@@ -1,0 +1,5 @@
+/** {@code waggle settings} and {@code waggle explain}. */
+@NullMarked
+package dev.waggle.cli.policy;
+
+import org.jspecify.annotations.NullMarked;

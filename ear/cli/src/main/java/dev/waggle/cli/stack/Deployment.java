@@ -1,0 +1,149 @@
+package dev.waggle.cli.stack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackDeployed;
+import dev.waggle.model.stack.StackPlan;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** A deploy or a rollback: plan, ask, write, follow. */
+record Deployment(String stack, CommandLine line, StackApi api, Terminal terminal) {
+  private static final int MOST_PLANS = 4;
+
+  /**
+   * @param request the body, with or without a check
+   */
+  private record Write(
+      String planRoute, String route, Function<Optional<String>, Object> request) {}
+
+  int deploy(DeployRequest request) throws Failure {
+    StackDeployed deployed =
+        write(new Write("plan", "deploy", request::withCheck), line.value(Option.CHECK), asks());
+    int exit = follow(deployed);
+    if (exit == Exit.FAILED
+        && line.has(Option.ROLLBACK_ON_FAILURE)
+        && (deployed.changed() || isUnproven())) {
+      new Deployment(stack, line, api.afresh(), terminal).undo(deployed.revision());
+    } else if (exit == Exit.FAILED) {
+      terminal.say(
+          "mend the cause and deploy again"
+              + (deployed.revision() > 1 ? ", or run: waggle stack rollback " + stack : ""));
+    }
+    return exit;
+  }
+
+  /** A repeated CI job changes nothing, and follows the rollout that the first one began. */
+  private boolean isUnproven() throws Failure {
+    return EngineJson.api()
+        .listFromJson(api.get(stack, "revisions").getBytes(UTF_8), RevisionSummary.class)
+        .stream()
+        .limit(1)
+        .anyMatch(
+            newest ->
+                newest.origin() == RevisionSummary.Origin.DEPLOY
+                    && newest.state() != Rollout.CONVERGED);
+  }
+
+  int rollBack() throws Failure {
+    return follow(
+        write(
+            rollback(Optional.empty(), line.value(Option.MESSAGE).orElse("")),
+            line.value(Option.CHECK),
+            asks()));
+  }
+
+  private void undo(long failed) {
+    try {
+      terminal.print("");
+      int exit =
+          follow(
+              write(
+                  rollback(Optional.of(failed), "revision " + failed + " failed"),
+                  Optional.empty(),
+                  false));
+      terminal.say(
+          "revision "
+              + failed
+              + " has failed, and "
+              + (exit == Exit.DONE ? "was rolled back" : "so has its rollback"));
+    } catch (Failure e) {
+      terminal.say(
+          (api.mayHaveWritten() ? "the rollback's outcome is unknown: " : "not rolled back: ")
+              + e.getMessage());
+    }
+  }
+
+  private Write rollback(Optional<Long> from, String message) {
+    return new Write(
+        "rollback/plan",
+        "rollback",
+        check -> new RollbackRequest(line.revision(), from, check, message));
+  }
+
+  private boolean asks() {
+    return terminal.attended() && !line.has(Option.YES) && line.value(Option.CHECK).isEmpty();
+  }
+
+  private StackDeployed write(Write write, Optional<String> approved, boolean asks) throws Failure {
+    StackPlan first = plan(write, asks);
+    for (int plans = 1; ; plans++) {
+      StackPlan plan = plans == 1 ? first : plan(write, asks);
+      if (!asks && !plan.target().equals(first.target())) {
+        // It could undo the rollback that somebody else has just made.
+        throw new Failure("the rollback now has another target, so nothing was done: run it again");
+      }
+      // An approved check goes out even if this plan has another: it may be a repeated job's.
+      Optional<StackDeployed> done =
+          api.write(
+              stack,
+              write.route(),
+              write.request().apply(Optional.of(approved.orElse(plan.check()))),
+              approved.isEmpty() && plans < MOST_PLANS);
+      if (done.isPresent()) {
+        terminal.say(
+            done.get().notes().stream().filter(note -> !plan.notes().contains(note)).toList());
+        return done.get();
+      }
+      terminal.say(
+          "the stack or an image changed after the plan, or a registry did not answer: planning again");
+    }
+  }
+
+  private StackPlan plan(Write write, boolean asks) throws Failure {
+    PlanAnswer plan =
+        PlanAnswer.of(api.plan(stack, write.planRoute(), write.request().apply(Optional.empty())));
+    terminal.say(plan.stack().notes());
+    if (asks || !line.has(Option.QUIET)) {
+      terminal.printPlan(plan.lines());
+      terminal.print("");
+    }
+    if (asks
+        && plan.hasChanges()
+        && !terminal.confirms("Apply this plan to " + api.swarm() + "?")) {
+      throw new Failure("cancelled: nothing was changed");
+    }
+    return plan.stack();
+  }
+
+  private int follow(StackDeployed deployed) throws Failure {
+    Consumer<String> progress = line.has(Option.QUIET) ? text -> {} : terminal::print;
+    if (deployed.changed()) {
+      progress.accept(
+          "Revision "
+              + deployed.revision()
+              + " is stored. It rolls out also without this command.");
+    }
+    return line.has(Option.DETACH)
+        ? Exit.DONE
+        : new Follower(api, terminal, progress).follow(stack, deployed.revision());
+  }
+}

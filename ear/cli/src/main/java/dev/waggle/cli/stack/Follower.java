@@ -1,0 +1,131 @@
+package dev.waggle.cli.stack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackStatus;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Follows a rollout to its end, with a line for each change of a service's state. */
+record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
+  private static final int LOG_LINES = 20;
+  private static final int LONGEST_LINE = 1_000;
+  private static final int MOST_LOGS = 3;
+  private static final int FRAME_HEADER = 8;
+
+  int follow(String stack, long revision) throws Failure {
+    Map<String, String> said = new HashMap<>();
+    List<StackStatus.Part> open = List.of();
+    do {
+      StackStatus now =
+          api.status(stack)
+              .orElseThrow(
+                  () -> new Failure(Exit.UNKNOWN, "somebody has removed the stack " + stack));
+      if (now.revision() > revision) {
+        throw overtaken(stack, revision, "revision " + now.revision());
+      }
+      if (now.revision() < revision) {
+        continue; // a former leader has answered
+      }
+      for (StackStatus.Part part : now.services()) {
+        if (!line(part).equals(said.put(part.name(), line(part)))) {
+          progress.accept("  " + line(part));
+        }
+      }
+      if (now.state() != Rollout.PROGRESSING) {
+        return now.state() == Rollout.FAILED ? failed(now) : converged(now);
+      }
+      open = parts(now, Rollout.PROGRESSING);
+      if (!open.isEmpty()
+          && open.stream().allMatch(part -> part.text().endsWith(StackStatus.Part.RUNS_AGAIN))) {
+        return converged(now);
+      }
+    } while (api.allowsAnother());
+    open.forEach(part -> terminal.say(line(part)));
+    throw new Failure(
+        Exit.UNKNOWN,
+        "timed out, and revision " + revision + " still rolls out: see docker stack ps " + stack);
+  }
+
+  private int converged(StackStatus now) {
+    progress.accept("Revision " + now.revision() + " of " + now.stack() + " has converged.");
+    return Exit.DONE;
+  }
+
+  private static Failure overtaken(String stack, long revision, String by) {
+    return new Failure(
+        Exit.UNKNOWN,
+        "revision %s was overtaken by %s: see waggle stack history %s"
+            .formatted(revision, by, stack));
+  }
+
+  private int failed(StackStatus now) throws Failure {
+    List<StackStatus.Part> failed = parts(now, Rollout.FAILED);
+    for (StackStatus.Part part : failed) {
+      // A rollback on failure would undo that change.
+      if (part.text().endsWith(StackStatus.Part.OVERTAKEN)) {
+        throw overtaken(now.stack(), now.revision(), "a change of " + part.name());
+      }
+    }
+    failed.stream()
+        .filter(part -> part.failedTask().filter(CommandLine::isName).isPresent())
+        .limit(MOST_LOGS)
+        .forEach(this::printLog);
+    failed.forEach(part -> terminal.say(part.name() + " has failed: " + part.text()));
+    return Exit.FAILED;
+  }
+
+  private void printLog(StackStatus.Part part) {
+    List<String> lines =
+        api.glance(
+                "/tasks/"
+                    + part.failedTask().orElseThrow()
+                    + "/logs?stdout=1&stderr=1&tail="
+                    + LOG_LINES)
+            .map(Follower::unframed)
+            .orElse("")
+            .lines()
+            .toList();
+    lines.stream()
+        .skip(Math.max(0, lines.size() - LOG_LINES))
+        .forEach(
+            text -> terminal.print("  " + part.name() + " | " + Printable.cut(text, LONGEST_LINE)));
+  }
+
+  /** The log of a task with a terminal has no frames. */
+  private static String unframed(byte[] log) {
+    ByteArrayOutputStream text = new ByteArrayOutputStream();
+    ByteBuffer frames = ByteBuffer.wrap(log);
+    int at = 0;
+    while (at + FRAME_HEADER <= log.length && (frames.getInt(at) & 0xfcffffff) == 0) {
+      int size =
+          Math.min(frames.getInt(at + 4) & Integer.MAX_VALUE, log.length - at - FRAME_HEADER);
+      text.write(log, at + FRAME_HEADER, size);
+      at += FRAME_HEADER + size;
+    }
+    text.write(log, at, log.length - at);
+    return text.toString(UTF_8);
+  }
+
+  private static List<StackStatus.Part> parts(StackStatus status, Rollout state) {
+    return status.services().stream().filter(part -> part.state() == state).toList();
+  }
+
+  private static String line(StackStatus.Part part) {
+    boolean explains = part.state() != Rollout.FAILED && !part.text().isEmpty();
+    return "%s %s/%s %s"
+        .formatted(
+            part.name(),
+            part.ready(),
+            part.wanted(),
+            explains ? part.text() : part.state().apiName());
+  }
+}

@@ -1,0 +1,189 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Caller;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.compose.ComposeLoader;
+import dev.waggle.compose.Loaded;
+import dev.waggle.compose.Sources;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.StackSource;
+import java.io.BufferedInputStream;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The user's files and variables. It records what the loader touches: only that is sent. */
+final class Project implements Sources {
+  private static final String STDIN = "<stdin>";
+
+  /** Above the loader's limit, so that the loader refuses it. */
+  private static final int MOST_PIPED = 8 << 20;
+
+  private final Caller caller;
+  private final Path directory;
+  private final StackSource request;
+
+  /** A pipe can be read only once. */
+  private final Map<String, Payload> piped = new HashMap<>();
+
+  private final Map<String, Payload> files = new TreeMap<>();
+  private final Map<String, String> variables = new TreeMap<>();
+
+  Project(CommandLine line, Caller caller, InputStream in) throws Failure {
+    this.caller = caller;
+    // Docker takes a list with commas, too.
+    List<String> compose =
+        line.all(Option.COMPOSE_FILE).stream()
+            .flatMap(
+                word ->
+                    Files.exists(typed(word)) ? Stream.of(word) : Stream.of(word.split(",", -1)))
+            .toList();
+    directory =
+        compose.stream()
+            .limit(1)
+            .filter(word -> !isPipe(word))
+            .map(this::typed)
+            .filter(Files::isRegularFile)
+            .findFirst()
+            .map(Path::getParent)
+            .orElse(caller.directory());
+    request =
+        new StackSource(
+            paths(compose, in),
+            paths(line.all(Option.ENV_FILE), in),
+            line.all(Option.PROFILE),
+            Optional.of(directory.toString()),
+            Map.of(),
+            Map.of());
+  }
+
+  private Path typed(String word) {
+    return caller.directory().resolve(word).normalize();
+  }
+
+  /** Standard input, or what a shell makes of {@code <(command)}. */
+  private static boolean isPipe(String word) {
+    return word.matches("-|/dev/(stdin|null)|/(dev|proc/self)/fd/\\d+");
+  }
+
+  private List<String> paths(List<String> words, InputStream in) throws Failure {
+    List<String> paths = new ArrayList<>();
+    for (String word : words) {
+      paths.add(isPipe(word) ? drain(word, in) : directory.relativize(typed(word)).toString());
+    }
+    return paths;
+  }
+
+  private String drain(String word, InputStream in) throws Failure {
+    boolean standard = word.matches("-|/dev/stdin");
+    String name = standard ? STDIN : "<pipe " + (piped.size() + 1) + ">";
+    if (piped.containsKey(name)) {
+      throw CommandLine.usage("only one file can come from standard input");
+    }
+    try (InputStream own = standard ? InputStream.nullInputStream() : new FileInputStream(word)) {
+      // Without the buffer, Java 17 seeks in the pipe.
+      piped.put(
+          name,
+          Payload.owning(new BufferedInputStream(standard ? in : own).readNBytes(MOST_PIPED)));
+      return name;
+    } catch (IOException e) {
+      throw new Failure("cannot read " + word + " (" + e.getMessage() + "): name a file");
+    }
+  }
+
+  Loaded load(Optional<String> name, Dialect dialect) {
+    files.clear();
+    variables.clear();
+    return ComposeLoader.load(name, dialect, request, this);
+  }
+
+  ComposeLoader.Rendered render(Optional<String> name, Dialect dialect) {
+    return ComposeLoader.config(name, dialect, request, this);
+  }
+
+  /** What the last load has read. */
+  StackSource touched() {
+    return request.withFiles(files).withVariables(variables);
+  }
+
+  /** The files among it that are outside the project's directory, also through a link. */
+  List<String> outside() {
+
+    return files.keySet().stream()
+        .filter(this::isOutside)
+        .map(path -> real(onDisk(path)))
+        .map(Path::toString)
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public boolean isOutside(String path) {
+    try {
+      return !piped.containsKey(path) && !real(onDisk(path)).startsWith(real(directory));
+    } catch (InvalidPathException e) {
+      return false; // it cannot be read either
+    }
+  }
+
+  private static Path real(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException e) {
+      return path;
+    }
+  }
+
+  private Path onDisk(String path) {
+    return directory.resolve(path).normalize();
+  }
+
+  @Override
+  public Entry read(String path, int mostBytes) {
+    Payload known = piped.getOrDefault(path, files.get(path));
+    Entry entry = known != null ? new Content(known) : readDisk(path, mostBytes + 1);
+    if (entry instanceof Content content) {
+      if (content.bytes().size() > mostBytes) {
+        return Absent.TOO_LARGE;
+      }
+      files.put(path, content.bytes());
+    }
+    return entry;
+  }
+
+  private Entry readDisk(String path, int bytes) {
+    try {
+      // Opening a FIFO would block.
+      if (!Files.readAttributes(onDisk(path), BasicFileAttributes.class).isRegularFile()) {
+        return Absent.NO_FILE;
+      }
+      try (InputStream in = Files.newInputStream(onDisk(path))) {
+        return new Content(Payload.owning(in.readNBytes(bytes)));
+      }
+    } catch (NoSuchFileException e) {
+      return Absent.MISSING;
+    } catch (IOException | InvalidPathException e) {
+      return Absent.UNREADABLE;
+    }
+  }
+
+  @Override
+  public Optional<String> variable(String name) {
+    Optional<String> value = Optional.ofNullable(caller.environment().get(name));
+    value.ifPresent(text -> variables.put(name, text));
+    return value;
+  }
+}

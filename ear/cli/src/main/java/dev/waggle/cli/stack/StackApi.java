@@ -1,0 +1,194 @@
+package dev.waggle.cli.stack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.DockerClient;
+import dev.waggle.cli.DockerClient.ErrorResponse;
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.dispatch.Paths;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackDefaults;
+import dev.waggle.model.stack.StackDeployed;
+import dev.waggle.model.stack.StackStatus;
+import dev.waggle.node.HttpAnswer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The routes of stacks. A request is repeated while the swarm has no leader or does not answer.
+ * That is safe for a write, because it carries its plan's check.
+ */
+final class StackApi {
+  /** Longer than a manager waits for a leader, so that its own reason arrives. */
+  private static final Duration LONGEST_GET = Duration.ofMinutes(1);
+
+  /** The manager asks registries. */
+  private static final Duration LONGEST_POST = Duration.ofMinutes(3);
+
+  /** Docker's API has only these words to tell an election from a refusal. */
+  private static final Pattern PASSING = Pattern.compile("leader|deadline exceeded|being prepared");
+
+  private final Connection connection;
+  private final Terminal terminal;
+  private final Patience patience;
+  private final Duration timeout;
+  private Patience.Deadline deadline;
+  private boolean reached;
+  private boolean mayHaveWritten;
+
+  private record Refusal(List<Note> notes) {}
+
+  StackApi(Connection connection, Terminal terminal, Patience patience, Duration timeout) {
+    this.connection = connection;
+    this.terminal = terminal;
+    this.patience = patience;
+    this.timeout = timeout;
+    this.deadline = patience.start(timeout);
+  }
+
+  String swarm() {
+    return connection.name();
+  }
+
+  boolean mayHaveWritten() {
+    return mayHaveWritten;
+  }
+
+  /** Pauses, and says whether the time since the write is within the timeout. */
+  boolean allowsAnother() {
+    return deadline.allowsAnother();
+  }
+
+  /** Empty if there is no such stack. */
+  Optional<StackStatus> status(String stack) throws Failure {
+    HttpAnswer answer = read("GET", stack, "status", "");
+    ErrorResponse error = DockerClient.error(answer);
+    return answer.status() == 404 && error.isExplained() && !error.isUnknownRoute()
+        ? Optional.empty()
+        : Optional.of(EngineJson.api().fromJson(body(answer), StackStatus.class));
+  }
+
+  /** A stack that was removed keeps its dialect, unless the manager is of an older version. */
+  Dialect dialect(String stack) throws Failure {
+    Optional<StackStatus> status = status(stack);
+    if (status.isPresent()) {
+      return status.get().dialect();
+    }
+    HttpAnswer answer = read("GET", stack, "defaults", "");
+    return answer.status() == 404
+        ? Dialect.COMPOSE
+        : EngineJson.api().fromJson(body(answer), StackDefaults.class).dialect();
+  }
+
+  String get(String stack, String route) throws Failure {
+    return body(read("GET", stack, route, ""));
+  }
+
+  String plan(String stack, String route, Object request) throws Failure {
+    return body(read("POST", stack, route, EngineJson.api().toJson(request)));
+  }
+
+  /** Starts the timeout. Empty if nothing was written, and the caller should plan again. */
+  Optional<StackDeployed> write(String stack, String route, Object request, boolean mayPlanAgain)
+      throws Failure {
+    deadline = patience.start(timeout);
+    HttpAnswer answer = send("POST", stack + "/" + route, EngineJson.api().toJson(request), true);
+    if (answer.status() == 409 && mayPlanAgain && !mayHaveWritten) {
+      return Optional.empty();
+    }
+    return Optional.of(EngineJson.api().fromJson(body(answer), StackDeployed.class));
+  }
+
+  /** For what follows a failed rollout: it has its own outcome and its own time. */
+  StackApi afresh() {
+    StackApi next = new StackApi(connection, terminal, patience, timeout);
+    next.reached = true;
+    return next;
+  }
+
+  /** One short attempt, for what only adds to a message. */
+  Optional<byte[]> glance(String path) {
+    return connection.glance(path, patience.shortestRequest());
+  }
+
+  private HttpAnswer read(String method, String stack, String route, String json) throws Failure {
+    if (!mayHaveWritten) {
+      deadline = patience.start(Collections.min(List.of(timeout, longest(method))));
+    }
+    return send(method, stack + "/" + route, json, false);
+  }
+
+  private static Duration longest(String method) {
+    return method.equals("GET") ? LONGEST_GET : LONGEST_POST;
+  }
+
+  private HttpAnswer send(String method, String path, String json, boolean writes) throws Failure {
+    for (boolean first = true; ; first = false) {
+      String trouble;
+      try {
+        HttpAnswer answer =
+            connection.send(
+                method, Paths.STACKS + "/" + path, json, deadline.limit(longest(method)));
+        mayHaveWritten |= writes && answer.status() / 100 != 4;
+        boolean passes = answer.status() >= 500 && passes(DockerClient.error(answer));
+        reached = true;
+        if (!passes) {
+          return answer;
+        }
+        trouble = DockerClient.error(answer).getMessage();
+      } catch (IOException e) {
+        mayHaveWritten |= writes;
+        trouble = "no answer from " + swarm() + " (" + e.getMessage() + ")";
+        if (!reached) {
+          throw connection.unreachable(e);
+        }
+      }
+      if (!deadline.allowsAnother()) {
+        throw new Failure("timed out: " + trouble);
+      }
+      if (first) {
+        terminal.say("trying again: " + trouble);
+      }
+    }
+  }
+
+  /** At first contact a 503 is a worker, or a locked node. Later it is a manager that restarts. */
+  private boolean passes(ErrorResponse error) {
+    return PASSING.matcher(error.getMessage()).find() || (reached && error.status() >= 502);
+  }
+
+  private String body(HttpAnswer answer) throws Failure {
+    if (answer.isSuccess()) {
+      return new String(answer.body(), UTF_8);
+    }
+    ErrorResponse error = DockerClient.error(answer);
+    if (connection.isForeign(error, patience.shortestRequest())) {
+      throw new Failure(
+          connection.notWaggle()
+              + ". For Docker's own swarm use docker stack deploy, or move it with waggle import");
+    }
+    List<Note> notes =
+        error.isExplained()
+            ? EngineJson.api().fromJson(answer.body(), Refusal.class).notes()
+            : List.of();
+    terminal.say(notes);
+    requireNoError(notes);
+    throw Failure.of(error);
+  }
+
+  static void requireNoError(List<Note> notes) throws Failure {
+    long errors = notes.stream().filter(Note::isError).count();
+    if (errors > 0) {
+      throw new Failure("refused because of " + Words.count(errors, "error"));
+    }
+  }
+}

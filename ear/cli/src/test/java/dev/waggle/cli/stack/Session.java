@@ -1,0 +1,135 @@
+package dev.waggle.cli.stack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.Caller;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.testing.FakeNode;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** A project's directory, a scripted manager, and a user who types. JSON has single quotes. */
+final class Session {
+  static final String LOST = "HTTP/1.1 2";
+  static final String SILENT = "";
+  static final String NO_STACK = error(404, "stack shop not found");
+  static final String WEB = "{'Type':'service','Name':'shop_web','Action':'update'}";
+
+  final Path project;
+  final Map<String, String> environment = new HashMap<>();
+  String input = "";
+  boolean onTerminal;
+  Duration shortestRequest = Duration.ofMinutes(1);
+  String out = "";
+  String err = "";
+  private final Path home;
+  private final Map<String, List<String>> answers = new ConcurrentHashMap<>();
+  private final Map<String, List<String>> bodies = new ConcurrentHashMap<>();
+
+  Session(Path home) throws IOException {
+    this.home = home;
+    project = Files.createDirectory(home.resolve("shop"));
+    environment.put("HOME", home.toString());
+    file("compose.yaml", "services: {web: {image: nginx}}");
+    answer("status", NO_STACK, status(2, "converged"));
+    answer("plan", plan("c1", WEB));
+    answer("deploy", stored(2));
+  }
+
+  void file(String name, String text) throws IOException {
+    Files.writeString(project.resolve(name), text);
+  }
+
+  /** The last one is repeated. */
+  void answer(String route, String... inOrder) {
+    answers.put(route, List.of(inOrder));
+  }
+
+  List<String> sent(String route) {
+    return bodies.computeIfAbsent(route, any -> new CopyOnWriteArrayList<>());
+  }
+
+  List<DeployRequest> deploys() {
+    return sent("deploy").stream()
+        .map(json -> EngineJson.api().fromJson(json, DeployRequest.class))
+        .toList();
+  }
+
+  int type(String line) {
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    ByteArrayOutputStream said = new ByteArrayOutputStream();
+    bodies.clear();
+    try (FakeNode node = new FakeNode(home.resolve("waggle.sock"), this::serve)) {
+      int exit =
+          StackCommand.run(
+              List.of(line.split(" ")),
+              new Caller(project, environment, home, home + "/docker"),
+              new Terminal(
+                  new ByteArrayInputStream(input.getBytes(UTF_8)),
+                  new PrintStream(printed, true, UTF_8),
+                  new PrintStream(said, true, UTF_8),
+                  onTerminal,
+                  onTerminal),
+              new Patience(Duration.ofMillis(1), shortestRequest));
+      out = printed.toString(UTF_8);
+      err = said.toString(UTF_8);
+      Files.delete(node.socket());
+      return exit;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private String serve(String request) {
+    String route = request.split("[ ?]", 3)[1].replace("/waggle/v1/stacks/shop/", "");
+    sent(route).add(request.split("\r\n\r\n", 2)[1]);
+    List<String> all = answers.getOrDefault(route, List.of(error(404, "page not found")));
+    return all.get(Math.min(sent(route).size(), all.size()) - 1);
+  }
+
+  static String json(int status, String body) {
+    return FakeNode.json(status, body.replace('\'', '"'));
+  }
+
+  static String error(int status, String message) {
+    return json(status, "{'message':'" + message + "'}");
+  }
+
+  static String plan(String check, String changes) {
+    return json(
+        200,
+        "{'Stack':{'Stack':'shop','Revision':2,'Dialect':'compose','Check':'%s','Changes':[%s]}}"
+            .formatted(check, changes));
+  }
+
+  static String stored(int revision) {
+    return json(200, "{'Changed':true,'Revision':" + revision + "}");
+  }
+
+  static String status(int revision, String state) {
+    return status(revision, state, state.equals("failed") ? "exit 7" : "");
+  }
+
+  static String status(int revision, String state, String text) {
+    return json(
+        200,
+        """
+        {'Stack':'shop','Revision':%s,'Dialect':'docker','State':'%s','Services':[
+         {'Name':'shop_web','State':'%s','Ready':1,'Wanted':1,'Text':'%s','FailedTask':'t1'}]}
+        """
+            .formatted(revision, state, state, text));
+  }
+}

@@ -1,5 +1,0 @@
-/** The commands {@code waggle backup}, {@code restore} and {@code rejoin}. */
-@NullMarked
-package dev.waggle.up.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** What the commands that ask the leader have in common. */
-@NullMarked
-package dev.waggle.up.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,95 @@
+package dev.waggle.cli.policy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.policy.PolicyReport;
+import dev.waggle.manager.core.policy.RebalanceReport;
+import dev.waggle.manager.core.view.Ref;
+import dev.waggle.manager.core.view.ServiceReport;
+import dev.waggle.manager.core.view.TasksView;
+import dev.waggle.manager.core.view.survey.Health;
+import dev.waggle.model.object.Cluster;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The launcher cannot see the manager's records. Its own must read what those write. */
+class AnswersTest {
+  private static <T> T read(Object written, Class<T> type) {
+    return EngineJson.api().fromJson(EngineJson.api().toJson(written), type);
+  }
+
+  private static String explained(List<PolicyReport> policies) {
+    TasksView.Row task =
+        new TasksView.Row(
+            "t",
+            "web.1",
+            "web",
+            1,
+            Health.BAD,
+            "failed",
+            Optional.of("h2"),
+            "nginx",
+            Instant.EPOCH,
+            Optional.of("ERROR"),
+            2,
+            Optional.of("CHAIN"));
+    ServiceReport report =
+        new ServiceReport(
+            1,
+            new Ref("s", "web"),
+            Health.BAD,
+            "SUMMARY",
+            Optional.of("WHY"),
+            Optional.empty(),
+            List.of("HELP"),
+            List.of(new ServiceReport.NodeAnswer(new Ref("n", "h1"), false, "FULL")),
+            2,
+            List.of(task),
+            3,
+            policies);
+    return String.join("\n", read(report, ServiceAnswer.class).lines());
+  }
+
+  @Test
+  void a_setting_that_is_off_does_not_look_unknown() {
+    Setting.Values values = read(Cluster.Settings.DEFAULT, Setting.Values.class);
+
+    assertThat(Setting.values()).allMatch(setting -> setting.in(values).isPresent());
+    assertThat(Setting.GRACE.in(values)).isEqualTo(Optional.of(Cluster.Settings.DEFAULT.grace()));
+  }
+
+  @Test
+  void every_text_of_a_service_is_printed() {
+    var fact = new PolicyReport.PolicyFact("FACT", Optional.of(Instant.EPOCH), true);
+
+    assertThat(explained(List.of()))
+        .contains(
+            "web: SUMMARY",
+            "WHY",
+            "HELP",
+            "web.1 on h2: failed (ERROR)",
+            "CHAIN",
+            "h1: FULL",
+            "2 more nodes",
+            "3 more tasks")
+        .doesNotContain("older version");
+    assertThat(
+            explained(List.of(new PolicyReport("LABEL", "NEXT", Optional.empty(), List.of(fact)))))
+        .contains("LABEL: NEXT", "! 1970-01-01T00:00:00Z  FACT");
+  }
+
+  @Test
+  void every_move_is_printed() {
+    var moves = List.of(new RebalanceReport.ListedMove("web", 2, "h1", "h2", true));
+    var report =
+        new RebalanceReport(
+            true, moves, moves, List.of(new RebalanceReport.Staying("db", "WHY")), 4);
+
+    assertThat(String.join("\n", read(report, RebalanceAnswer.class).lines()))
+        .contains(
+            "is on", "Moving now", "Next", "web.2 from h1 to h2", "db: WHY", "4 more services");
+  }
+}
