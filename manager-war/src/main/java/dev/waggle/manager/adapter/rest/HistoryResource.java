@@ -9,7 +9,6 @@ import dev.waggle.manager.core.history.HistoryPage;
 import dev.waggle.manager.core.history.HistoryQuery;
 import dev.waggle.manager.core.history.HistoryReader;
 import dev.waggle.manager.core.history.HistoryRow;
-import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.story.Stories;
@@ -78,7 +77,7 @@ public class HistoryResource {
    * @param readsSpecs whether the caller may see what errors quote
    */
   Object answer(Function<String, Optional<String>> said, boolean readsSpecs) {
-    UnaryOperator<HistoryRow> shown = readsSpecs ? row -> row : TaskErrors::unquoted;
+    UnaryOperator<HistoryRow> shown = readsSpecs ? row -> row : HistoryRow::unquoted;
     HistoryQuery query = query(said);
     Optional<String> by = said.apply("by").map(value -> part("by", value));
     Optional<String> text = said.apply("text").map(value -> part("text", value));

@@ -63,4 +63,10 @@ public record HistoryRow(
   public long lastOfGap() {
     return Long.parseLong(facts.message().orElseThrow().split(" ", 5)[3]);
   }
+
+  /** Returns this row without the values that its message may quote from a spec. */
+  public HistoryRow unquoted() {
+    return withFacts(
+        facts.withMessage(facts.message().map(text -> TaskErrors.unquoted(type(), text))));
+  }
 }

@@ -55,12 +55,6 @@ public final class TaskErrors {
 
   private TaskErrors() {}
 
-  /** The row with a message that is {@link #unquoted(String)}. */
-  public static HistoryRow unquoted(HistoryRow row) {
-    return row.withFacts(
-        row.facts().withMessage(row.facts().message().map(text -> unquoted(row.type(), text))));
-  }
-
   /** The message of a row of this type. That of a service may end in the error of a task. */
   public static String unquoted(String type, String message) {
     return switch (type) {

@@ -82,7 +82,7 @@ public final class IngressExtensions {
       }
       return refusal.isPresent()
           ? Verdict.refused(refusal.get())
-          : NetworkCommands.add(draft, spec, context)
+          : NewNetworks.add(draft, spec, context)
               .then(id -> Verdict.accepted(new Extension(id.value(), spec.nameOrEmpty())));
     };
   }
@@ -102,7 +102,7 @@ public final class IngressExtensions {
   public static void grow(Draft draft, DecisionContext context) {
     Network first = draft.state().holdings().ingress().orElseThrow();
     if (Features.tryEnable(draft, context, FEATURE)) {
-      NetworkCommands.add(draft, spec(draft.state(), first, Optional.empty()), context);
+      NewNetworks.add(draft, spec(draft.state(), first, Optional.empty()), context);
     }
   }
 

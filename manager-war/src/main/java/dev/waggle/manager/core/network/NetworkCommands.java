@@ -2,17 +2,12 @@ package dev.waggle.manager.core.network;
 
 import dev.waggle.manager.core.decision.Command;
 import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
-import dev.waggle.model.meta.Feature;
-import dev.waggle.model.meta.Version;
-import dev.waggle.model.net.OverlayPools;
-import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.network.NetworkSpec;
 import java.time.Instant;
@@ -24,8 +19,6 @@ import java.util.function.BiPredicate;
 
 /** What clients do to the swarm's networks. */
 public final class NetworkCommands {
-  /** Users' networks in one swarm. A gate holds the list of all in memory to merge it. */
-  static final int MOST = 1_000;
 
   private NetworkCommands() {}
 
@@ -44,31 +37,7 @@ public final class NetworkCommands {
     return nameTaken(others, spec)
         .or(() -> secondIngress(others, spec))
         .map(Verdict::<NetworkId>refused)
-        .orElseGet(() -> add(draft, spec, context));
-  }
-
-  /** Stores a network whose name is free. */
-  static Verdict<NetworkId> add(Draft draft, NetworkSpec spec, DecisionContext context) {
-    List<Network> others = draft.state().networks().stream().toList();
-    Optional<Rejection> refusal =
-        subnetTaken(others, spec)
-            .or(
-                () ->
-                    PoolSpecs.ipv6Holder(draft.state(), spec)
-                        .filter(any -> !NetworkSpecs.hasHostDriver(spec))
-                        .map(NetworkCommands::overlap))
-            .or(() -> vxlanIdTaken(others, spec))
-            .or(() -> full(others));
-    if (refusal.isEmpty() && NetworkSpecs.needsPools(spec)) {
-      refusal = Features.require(draft, context, Feature.NETWORK_POOLS);
-    }
-    if (refusal.isPresent()) {
-      return Verdict.refused(refusal.get());
-    }
-    NetworkId id = new NetworkId(context.freshId());
-    Instant now = context.wallClock();
-    draft.put(new Network(id, Version.NONE, now, now, spec, Optional.empty(), Optional.empty()));
-    return Verdict.accepted(id);
+        .orElseGet(() -> NewNetworks.add(draft, spec, context));
   }
 
   private static Optional<Rejection> nameTaken(List<Network> others, NetworkSpec spec) {
@@ -94,56 +63,6 @@ public final class NetworkCommands {
                 new Rejection.ByStore(
                     Rejection.StoreCode.ALREADY_EXISTS,
                     "ingress network (" + other.id() + ") is already present"));
-  }
-
-  /** A network of the same round is not allocated yet, so what its spec asks for counts. */
-  private static Optional<Rejection> subnetTaken(List<Network> others, NetworkSpec spec) {
-    Optional<Subnet> asked = NetworkSpecs.claimed(spec);
-    String span =
-        OverlayPools.of(spec.ipamOptions()).ipv4().size() > 1
-            ? ", and these subnets take all of %s: choose neighbours"
-                .formatted(asked.map(Subnet::toString).orElse(""))
-            : "";
-    for (Network other : others) {
-      Optional<Subnet> held =
-          NetworkSpecs.subnet(other.ipamOptions()).or(() -> NetworkSpecs.claimed(other.spec()));
-      if (asked.isPresent() && held.isPresent() && held.get().overlaps(asked.get())) {
-        return Optional.of(overlap("network " + other.name() + " has " + held.get() + span));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static Rejection overlap(String holder) {
-    return new Rejection.ByEngine(
-        Rejection.EngineKind.FORBIDDEN,
-        "Pool overlaps with other one on this address space: " + holder);
-  }
-
-  private static Optional<Rejection> vxlanIdTaken(List<Network> others, NetworkSpec spec) {
-    Optional<String> asked = NetworkSpecs.vxlanId(spec.driverConfiguration());
-    for (Network other : others) {
-      if (asked.isPresent()
-          && asked.equals(
-              NetworkSpecs.vxlanId(other.driverState().or(other.spec()::driverConfiguration)))) {
-        return Optional.of(
-            new Rejection.ByEngine(
-                Rejection.EngineKind.CONFLICT,
-                "vxlan id " + asked.get() + " is in use by network " + other.name()));
-      }
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<Rejection> full(List<Network> others) {
-    return others.stream().filter(other -> !PredefinedNetworks.isPredefined(other)).count() < MOST
-        ? Optional.empty()
-        : Optional.of(
-            new Rejection.ByStore(
-                Rejection.StoreCode.RESOURCE_EXHAUSTED,
-                "a swarm has at most "
-                    + MOST
-                    + " networks: remove unused ones with docker network prune"));
   }
 
   /**

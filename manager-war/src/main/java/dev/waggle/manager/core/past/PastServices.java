@@ -3,7 +3,6 @@ package dev.waggle.manager.core.past;
 import dev.waggle.manager.core.history.ChangedPart;
 import dev.waggle.manager.core.history.HistoryFacts;
 import dev.waggle.manager.core.history.HistoryRow;
-import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.history.TaskRow;
 import dev.waggle.manager.core.schedule.Scheduler;
 import dev.waggle.manager.core.state.Draft;
@@ -81,7 +80,7 @@ final class PastServices {
   /** Without an earlier row a task had been as it was for long: running, or waiting for a node. */
   private TaskRow then(Trace trace) {
     if (trace.then().isPresent()) {
-      return new TaskRow(TaskErrors.unquoted(trace.then().get()));
+      return new TaskRow(trace.then().get().unquoted());
     }
     unknowns.add(Unknowns.Kind.INFERRED, "task " + trace.name());
     TaskRow next = new TaskRow(trace.after());

@@ -70,7 +70,7 @@ public record PolicyReport(
         .autoscale()
         .ifPresent(policy -> reports.add(AutoscaleReport.of(state, service, policy)));
     policies.run().ifPresent(run -> reports.add(run(state, policies, run)));
-    RegistrySecrets.report(state, service).ifPresent(reports::add);
+    registry(state, service).ifPresent(reports::add);
     return reports;
   }
 
@@ -135,6 +135,18 @@ public record PolicyReport(
                                 PolicyFact.of(
                                     "not on " + node.displayName() + ": " + why, fit == 0))
                         .stream()));
+  }
+
+  /** Viewers read it, so it names neither the account nor the label's value. */
+  private static Optional<PolicyReport> registry(ClusterState state, Service service) {
+    return RegistrySecrets.of(state, service.spec().taskTemplateOrEmpty())
+        .map(
+            secret ->
+                new PolicyReport(
+                    Label.REGISTRY.key(),
+                    "its image is pulled with the secret " + secret.name(),
+                    Optional.empty(),
+                    List.of()));
   }
 
   private static Optional<PolicyReport> pins(ClusterState state, Service service) {

@@ -8,14 +8,12 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Secret;
-import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LabelFault;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.RegistryPrefix;
 import dev.waggle.model.spec.PayloadSpec;
 import dev.waggle.model.spec.service.TaskSpec;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -76,17 +74,5 @@ public final class RegistrySecrets {
             "an older version has stored its label "
                 + Label.REGISTRY.key()
                 + ", and it has no effect. Upgrade all managers, then deploy or create the secret again");
-  }
-
-  /** Viewers read it, so it names neither the account nor the label's value. */
-  static Optional<PolicyReport> report(ClusterState state, Service service) {
-    return of(state, service.spec().taskTemplateOrEmpty())
-        .map(
-            secret ->
-                new PolicyReport(
-                    Label.REGISTRY.key(),
-                    "its image is pulled with the secret " + secret.name(),
-                    Optional.empty(),
-                    List.of()));
   }
 }

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.stack;
 
-import dev.waggle.manager.core.slot.DataClaims;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.policy.LocalData;
@@ -139,29 +138,5 @@ final class BindSources {
         .limit(MAX_REMEMBERED)
         .forEach(old -> all.put(old.getKey(), old.getValue()));
     return all;
-  }
-
-  /** An older version has stored none: then all its binds may be relative to its directory. */
-  static StackMemory memoryOf(StackRevision revision) {
-    return revision
-        .memory()
-        .orElseGet(
-            () -> {
-              Map<String, String> directories = new TreeMap<>();
-              revision
-                  .source()
-                  .flatMap(kept -> kept.source().directory())
-                  .ifPresent(
-                      directory ->
-                          revision.content().services().stream()
-                              .flatMap(spec -> DataClaims.mounted(spec, 1).stream())
-                              .filter(LocalData::isBind)
-                              .forEach(
-                                  bind ->
-                                      directories.put(
-                                          ProjectPaths.relative(directory, bind.source()),
-                                          directory)));
-              return StackMemory.NONE.withDirectories(directories);
-            });
   }
 }

@@ -90,8 +90,7 @@ final class RollbackTarget {
         Map.of(),
         notes,
         Optional.of(target),
-        BindSources.after(stack.memory(), BindSources.memoryOf(target))
-            .withRules(stack.memory().rules()),
+        BindSources.after(stack.memory(), Stack.memoryOf(target)).withRules(stack.memory().rules()),
         DataSurvey.NONE);
   }
 

@@ -4,6 +4,7 @@ import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.network.NetworkTargets;
 import dev.waggle.manager.core.payload.PayloadReferences;
+import dev.waggle.manager.core.slot.DataClaims;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Table;
@@ -18,10 +19,12 @@ import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.ProjectPaths;
 import dev.waggle.model.stack.RemovedStack;
 import dev.waggle.model.stack.StackContent;
 import dev.waggle.model.stack.StackMemory;
@@ -31,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -109,9 +113,33 @@ public record Stack(ClusterState state, String name) {
 
   public StackMemory memory() {
     return newest()
-        .map(BindSources::memoryOf)
+        .map(Stack::memoryOf)
         .or(() -> removed().map(RemovedStack::memory))
         .orElse(StackMemory.NONE);
+  }
+
+  /** An older version has stored none: then all its binds may be relative to its directory. */
+  static StackMemory memoryOf(StackRevision revision) {
+    return revision
+        .memory()
+        .orElseGet(
+            () -> {
+              Map<String, String> directories = new TreeMap<>();
+              revision
+                  .source()
+                  .flatMap(kept -> kept.source().directory())
+                  .ifPresent(
+                      directory ->
+                          revision.content().services().stream()
+                              .flatMap(spec -> DataClaims.mounted(spec, 1).stream())
+                              .filter(LocalData::isBind)
+                              .forEach(
+                                  bind ->
+                                      directories.put(
+                                          ProjectPaths.relative(directory, bind.source()),
+                                          directory)));
+              return StackMemory.NONE.withDirectories(directories);
+            });
   }
 
   boolean isNew() {

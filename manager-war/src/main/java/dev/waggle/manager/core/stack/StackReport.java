@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.stack;
 
 import dev.waggle.manager.core.update.UpdateFailure;
-import dev.waggle.manager.core.view.survey.Authors;
+import dev.waggle.manager.core.view.survey.Texts;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -45,7 +45,7 @@ public final class StackReport {
   public static List<RevisionSummary> history(Stack stack) {
     return stack.revisions().stream()
         .map(StackRevision::summary)
-        .map(row -> row.withBy(Authors.withHostname(stack.state(), row.by())))
+        .map(row -> row.withBy(Texts.withHostname(stack.state(), row.by())))
         .map(
             row ->
                 row.number() == stack.number() && row.state() != Rollout.CONVERGED

@@ -139,7 +139,7 @@ class NetworkCommandsTest {
   @Test
   void the_number_of_networks_has_a_limit() {
     CommandRunner runner = new CommandRunner();
-    for (int i = 0; i < NetworkCommands.MOST; i++) {
+    for (int i = 0; i < NewNetworks.MOST; i++) {
       runner.done(NetworkCommands.create(overlay("n" + i)));
     }
 

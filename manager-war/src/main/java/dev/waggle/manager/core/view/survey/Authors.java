@@ -5,10 +5,7 @@ import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.Table;
-import dev.waggle.model.id.Ids;
-import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.policy.Label;
@@ -52,16 +49,6 @@ public final class Authors {
 
   /** As "anna @ host1": entries name the node by its id. */
   public Optional<String> of(ClusterState state, ServiceId service) {
-    return byService.get(service).map(by -> Texts.cut(withHostname(state, by)));
-  }
-
-  public static String withHostname(ClusterState state, String actor) {
-    String by = Words.actor(actor);
-    int last = by.lastIndexOf(' ') + 1;
-    return Optional.of(by.substring(last))
-        .filter(Ids::isWellFormed)
-        .flatMap(id -> state.nodes().get(new NodeId(id)))
-        .map(node -> by.substring(0, last) + Texts.name(node))
-        .orElse(by);
+    return byService.get(service).map(by -> Texts.cut(Texts.withHostname(state, by)));
   }
 }

@@ -2,7 +2,10 @@ package dev.waggle.manager.core.view.survey;
 
 import dev.waggle.manager.core.history.TaskErrors;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.TaskSpec;
@@ -86,5 +89,15 @@ public final class Texts {
         .map(Failures::error)
         .filter(text -> !text.isEmpty())
         .map(ExitWords::plain);
+  }
+
+  public static String withHostname(ClusterState state, String actor) {
+    String by = Words.actor(actor);
+    int last = by.lastIndexOf(' ') + 1;
+    return Optional.of(by.substring(last))
+        .filter(Ids::isWellFormed)
+        .flatMap(id -> state.nodes().get(new NodeId(id)))
+        .map(node -> by.substring(0, last) + name(node))
+        .orElse(by);
   }
 }
