@@ -30,8 +30,8 @@ class ReleasedSchemaTest {
       List.of(
           "manager.core.state.Transaction",
           "manager.core.state.Snapshot",
-          "manager.core.logs.LogOrder",
-          "manager.core.lifecycle.PendingJoin",
+          "manager.core.agents.logs.LogOrder",
+          "manager.core.membership.lifecycle.PendingJoin",
           "agent.adapter.store.LocalTaskStore$KeptTask",
           "agent.adapter.store.LocalTaskStore$KeptRuntime",
           "agent.adapter.store.NetworkFile$KeptSite",
@@ -66,10 +66,14 @@ class ReleasedSchemaTest {
   /** The present class of what a released version stored or sent under another name. */
   private static final Map<String, String> RENAMED =
       Map.of(
+          "manager.core.logs.LogOrder",
+          "manager.core.agents.logs.LogOrder",
+          "manager.core.lifecycle.PendingJoin",
+          "manager.core.membership.lifecycle.PendingJoin",
           "dispatch.Epoch",
           "dispatch.ManagerLife",
           "manager.adapter.node.PendingJoin",
-          "manager.core.lifecycle.PendingJoin",
+          "manager.core.membership.lifecycle.PendingJoin",
           "dispatch.MovedDoors",
           "dispatch.AddressChange");
 

@@ -9,7 +9,7 @@ import static dev.waggle.sim.Scenarios.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.node.NodeTasks;
-import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Task;

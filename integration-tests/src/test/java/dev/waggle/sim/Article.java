@@ -2,8 +2,8 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.cluster.QuorumMargin;
-import dev.waggle.manager.core.cluster.SettingsChange;
+import dev.waggle.manager.core.membership.cluster.QuorumMargin;
+import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;

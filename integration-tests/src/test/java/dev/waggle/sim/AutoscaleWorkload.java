@@ -1,6 +1,6 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Resources;

@@ -3,7 +3,7 @@ package dev.waggle.sim;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.core.image.ImageSweeper;
-import dev.waggle.manager.core.cluster.SettingsChange;
+import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;

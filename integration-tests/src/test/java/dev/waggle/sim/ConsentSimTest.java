@@ -2,8 +2,8 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.RunOptions;

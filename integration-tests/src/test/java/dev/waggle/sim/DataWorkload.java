@@ -1,7 +1,7 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.cluster.ClusterCommands;
-import dev.waggle.manager.core.cluster.TokenRotation;
+import dev.waggle.manager.core.membership.cluster.ClusterCommands;
+import dev.waggle.manager.core.membership.cluster.TokenRotation;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Availability;

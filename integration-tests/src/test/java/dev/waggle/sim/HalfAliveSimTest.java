@@ -6,7 +6,7 @@ import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Task;

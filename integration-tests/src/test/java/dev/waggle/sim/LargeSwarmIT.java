@@ -5,10 +5,10 @@ import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.nettable.Pace;
-import dev.waggle.manager.core.network.NetworkCommands;
-import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.commands.network.NetworkCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;

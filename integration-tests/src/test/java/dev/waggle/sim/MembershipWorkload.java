@@ -1,9 +1,9 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.lifecycle.NodeRequest;
-import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.sim.lifecycle.SimHome;

@@ -7,7 +7,7 @@ import static dev.waggle.testing.NetworkFixtures.publishing;
 
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;

@@ -5,9 +5,9 @@ import static dev.waggle.sim.Scenarios.needs;
 import static dev.waggle.sim.Scenarios.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.ClusterSpec;

@@ -1,11 +1,11 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.cluster.SettingsChange;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.orchestrator.TaskDirt;
-import dev.waggle.manager.core.policy.MoveSupervisor;
-import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.policy.MoveSupervisor;
+import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.CronState;

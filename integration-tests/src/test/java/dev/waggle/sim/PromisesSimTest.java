@@ -2,7 +2,7 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.lifecycle.NodeRequest;
+import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.container.ContainerSpec;

@@ -1,14 +1,14 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.decision.AllOrNone;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.node.NodeCommands;
-import dev.waggle.manager.core.payload.SecretCommands;
-import dev.waggle.manager.core.service.ServiceCommands;
-import dev.waggle.manager.core.service.ServiceUpdate;
-import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
+import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.commands.payload.SecretCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.commands.service.ServiceUpdate;
+import dev.waggle.manager.core.commands.service.ServiceUpdate.AuthFrom;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.AllOrNone;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;

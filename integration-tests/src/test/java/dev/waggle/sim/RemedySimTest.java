@@ -1,6 +1,6 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateState;

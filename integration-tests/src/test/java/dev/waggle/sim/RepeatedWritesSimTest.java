@@ -2,10 +2,10 @@ package dev.waggle.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.decision.ForwardedRequest;
-import dev.waggle.manager.core.decision.Undecided;
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.manager.SimManager;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.core.assign.AssignedWork;
-import dev.waggle.manager.core.payload.SecretCommands;
+import dev.waggle.manager.core.commands.payload.SecretCommands;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.Payload;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.session.Handover;
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.slot.DesiredState;
-import dev.waggle.manager.core.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.spec.service.ServiceMode;

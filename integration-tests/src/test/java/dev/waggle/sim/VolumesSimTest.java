@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.commands.volume.VolumeCommands;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.volume.VolumeCommands;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.api.VolumeCreateRequest;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.spec.Availability;

@@ -1,6 +1,6 @@
 package dev.waggle.sim;
 
-import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Availability;

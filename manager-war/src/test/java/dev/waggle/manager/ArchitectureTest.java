@@ -18,8 +18,8 @@ class ArchitectureTest {
         .extracting("packageName")
         .contains(
             "dev.waggle.manager.core.state",
-            "dev.waggle.manager.core.decision",
-            "dev.waggle.manager.core.raft",
+            "dev.waggle.manager.core.state.decision",
+            "dev.waggle.manager.core.membership.raft",
             "dev.waggle.manager.adapter.security");
   }
 

@@ -3,12 +3,12 @@ package dev.waggle.cli.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.policy.PolicyReport;
-import dev.waggle.manager.core.policy.RebalanceReport;
-import dev.waggle.manager.core.view.Ref;
-import dev.waggle.manager.core.view.ServiceReport;
-import dev.waggle.manager.core.view.TasksView;
-import dev.waggle.manager.core.view.survey.Health;
+import dev.waggle.manager.core.reading.console.Ref;
+import dev.waggle.manager.core.reading.console.ServiceReport;
+import dev.waggle.manager.core.reading.console.TasksView;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.policy.PolicyReport;
+import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.model.object.Cluster;
 import java.time.Instant;
 import java.util.List;

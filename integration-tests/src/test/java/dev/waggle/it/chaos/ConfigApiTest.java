@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.waggle.it.container.UnixHttp.Answer;
 import dev.waggle.it.linear.Request;
 import dev.waggle.it.linear.Response.Outcome;
-import dev.waggle.manager.core.decision.Undecided;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Undecided;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.it.compat.Command;
 import dev.waggle.it.container.Trees;
 import dev.waggle.it.container.UnixHttp;
-import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.state.decision.Undecided;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

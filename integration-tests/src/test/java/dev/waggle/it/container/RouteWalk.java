@@ -3,7 +3,7 @@ package dev.waggle.it.container;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.waggle.manager.core.view.ViewKind;
+import dev.waggle.manager.core.reading.console.ViewKind;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.SocketAddress;

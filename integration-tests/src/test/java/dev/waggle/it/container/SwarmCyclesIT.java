@@ -39,7 +39,7 @@ class SwarmCyclesIT {
           "dev.waggle.manager.app.manager.ManagerRuntime",
           "dev.waggle.manager.app.manager.ControlLoop",
           "dev.waggle.manager.adapter.raft.RaftGroup",
-          "dev.waggle.manager.core.engine.ControlPlane",
+          "dev.waggle.manager.core.leader.ControlPlane",
           "org.jgroups.JChannel",
           "io.netty.channel.epoll.EpollServerSocketChannel",
           "io.netty.channel.epoll.EpollSocketChannel",

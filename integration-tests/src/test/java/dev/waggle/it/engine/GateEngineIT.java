@@ -13,7 +13,7 @@ import dev.waggle.manager.adapter.gate.access.People;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
-import dev.waggle.manager.core.engine.Leader;
+import dev.waggle.manager.core.leader.Leader;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

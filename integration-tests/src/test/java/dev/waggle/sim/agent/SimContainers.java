@@ -2,7 +2,7 @@ package dev.waggle.sim.agent;
 
 import dev.waggle.agent.core.task.ContainerView;
 import dev.waggle.agent.core.task.ContainerView.Phase;
-import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;

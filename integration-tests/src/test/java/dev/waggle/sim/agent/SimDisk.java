@@ -4,7 +4,7 @@ import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.dispatch.Fence;
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.dispatch.volume.VolumeOrder;
-import dev.waggle.manager.core.lifecycle.NodeQuery.RoleHint;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.spec.Role;
 import dev.waggle.sim.world.Dice;

@@ -1,7 +1,7 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.manager.core.decision.Features;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;

@@ -1,7 +1,7 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.manager.core.backup.RestoreHold;
-import dev.waggle.manager.core.policy.MoveSupervisor;
+import dev.waggle.manager.core.deciders.policy.MoveSupervisor;
+import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;

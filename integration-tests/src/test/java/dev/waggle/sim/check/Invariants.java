@@ -1,14 +1,14 @@
 package dev.waggle.sim.check;
 
 import dev.waggle.dispatch.TaskStatusUpdate;
-import dev.waggle.manager.core.backup.RestoreHold;
-import dev.waggle.manager.core.orchestrator.TaskDirt;
-import dev.waggle.manager.core.slot.DesiredState;
-import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Table;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;

@@ -1,6 +1,6 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.manager.core.backup.RestoreHold;
+import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;

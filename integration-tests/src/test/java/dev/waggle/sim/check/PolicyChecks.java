@@ -1,6 +1,6 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.manager.core.backup.RestoreHold;
+import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Simulation;
 import java.util.EnumSet;

@@ -1,8 +1,8 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.manager.core.slot.NodeStanding;
-import dev.waggle.manager.core.slot.Place;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;

@@ -2,10 +2,10 @@ package dev.waggle.sim.lifecycle;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.lifecycle.NodeFacts;
-import dev.waggle.manager.core.lifecycle.OpenLog;
-import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
+import dev.waggle.manager.core.membership.lifecycle.OpenLog;
+import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.sim.manager.SimManager;

@@ -1,14 +1,14 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.manager.core.cluster.LocalSwarm;
-import dev.waggle.manager.core.lifecycle.LocalNodeState;
-import dev.waggle.manager.core.lifecycle.LocalStatus;
-import dev.waggle.manager.core.lifecycle.NodeEffect;
-import dev.waggle.manager.core.lifecycle.NodeEvent;
-import dev.waggle.manager.core.lifecycle.NodeFacts;
-import dev.waggle.manager.core.lifecycle.NodeQuery;
-import dev.waggle.manager.core.lifecycle.NodeRequest;
-import dev.waggle.manager.core.lifecycle.NodeStepper;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState;
+import dev.waggle.manager.core.membership.lifecycle.LocalStatus;
+import dev.waggle.manager.core.membership.lifecycle.NodeEffect;
+import dev.waggle.manager.core.membership.lifecycle.NodeEvent;
+import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery;
+import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
+import dev.waggle.manager.core.membership.lifecycle.NodeStepper;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.SimAlarm;
 import dev.waggle.sim.world.SimHost;

@@ -1,7 +1,7 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.decision.SoftState;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.SoftState;
 import dev.waggle.sim.world.Bug;
 import java.util.Optional;
 

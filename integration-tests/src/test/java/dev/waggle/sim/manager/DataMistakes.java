@@ -1,13 +1,13 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.decision.Decider;
-import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.decision.Stamps;
-import dev.waggle.manager.core.restart.RestartRule;
-import dev.waggle.manager.core.slot.DesiredState;
-import dev.waggle.manager.core.slot.TaskData;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.TaskData;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.world.Bug;

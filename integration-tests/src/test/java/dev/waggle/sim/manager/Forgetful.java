@@ -1,8 +1,8 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.decision.Decider;
-import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.world.Bug;

@@ -1,11 +1,11 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.decision.Decider;
-import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.decision.Stamps;
-import dev.waggle.manager.core.slot.NodeStanding;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.service.PolicyState;
 import dev.waggle.model.task.TaskState;

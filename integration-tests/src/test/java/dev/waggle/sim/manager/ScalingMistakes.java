@@ -1,8 +1,8 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.decision.Decider;
-import dev.waggle.manager.core.decision.DecisionContext;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.sim.world.Bug;

@@ -1,6 +1,6 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.cluster.LogMembers;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.sim.lifecycle.SimHome;
 import dev.waggle.sim.world.SimHost;

@@ -1,7 +1,7 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.dispatch.ProbeRequest;
-import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
+import dev.waggle.manager.core.agents.dispatch.ProbeResult;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.cluster.RoleCommands;
-import dev.waggle.manager.core.cluster.RoleStep;
-import dev.waggle.manager.core.lifecycle.LocalNodeState.Worker;
-import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.cluster.RoleCommands;
+import dev.waggle.manager.core.membership.cluster.RoleStep;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;

@@ -2,8 +2,8 @@ package dev.waggle.sim.manager;
 
 import dev.waggle.dispatch.data.DataQuery;
 import dev.waggle.dispatch.data.DataReport;
-import dev.waggle.manager.core.data.DataSearch;
-import dev.waggle.manager.core.data.Inventory;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;

@@ -1,9 +1,9 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.manager.core.decision.Decider;
-import dev.waggle.manager.core.decision.DecisionContext;
-import dev.waggle.manager.core.slot.DesiredState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.spec.Availability;
 
 /** Takes back what a round did to global tasks of paused nodes: {@link Bug#PAUSE_KEEPS_CONSENT}. */

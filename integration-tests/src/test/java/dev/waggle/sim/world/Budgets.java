@@ -2,8 +2,8 @@ package dev.waggle.sim.world;
 
 import dev.waggle.agent.core.assign.FollowedEpoch;
 import dev.waggle.agent.core.session.SessionStepper;
-import dev.waggle.manager.core.restart.RestartRule;
-import dev.waggle.manager.core.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.service.RestartPolicy;

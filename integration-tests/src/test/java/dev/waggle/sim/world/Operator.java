@@ -1,14 +1,14 @@
 package dev.waggle.sim.world;
 
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.ForwardedRequest;
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.node.NodeCommands;
-import dev.waggle.manager.core.service.ServiceCommands;
-import dev.waggle.manager.core.service.ServiceUpdate;
-import dev.waggle.manager.core.service.ServiceUpdate.AuthFrom;
+import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.commands.service.ServiceUpdate;
+import dev.waggle.manager.core.commands.service.ServiceUpdate.AuthFrom;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Node;

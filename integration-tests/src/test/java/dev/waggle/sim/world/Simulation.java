@@ -3,8 +3,8 @@ package dev.waggle.sim.world;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.Epoch;
-import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.sim.agent.SimLoad;
 import dev.waggle.sim.agent.SimStorage;

@@ -2,7 +2,7 @@ package dev.waggle.manager.app;
 
 import dev.waggle.manager.adapter.observe.RegistryMirror;
 import dev.waggle.manager.adapter.observe.ScrapeFilter;
-import dev.waggle.manager.core.monitor.Monitor;
+import dev.waggle.manager.core.reading.monitor.Monitor;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.context.Initialized;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.app;
 
-import dev.waggle.manager.core.monitor.Monitor;
+import dev.waggle.manager.core.reading.monitor.Monitor;
 import jakarta.enterprise.context.Dependent;
 import jakarta.inject.Inject;
 import org.eclipse.microprofile.health.HealthCheck;

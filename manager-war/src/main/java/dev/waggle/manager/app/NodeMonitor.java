@@ -1,16 +1,16 @@
 package dev.waggle.manager.app;
 
-import static dev.waggle.manager.core.monitor.Metric.flag;
-import static dev.waggle.manager.core.monitor.Metric.gauge;
+import static dev.waggle.manager.core.reading.monitor.Metric.flag;
+import static dev.waggle.manager.core.reading.monitor.Metric.gauge;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.security.NodeCertificate;
-import dev.waggle.manager.core.monitor.ManagerCondition;
-import dev.waggle.manager.core.monitor.Metric;
-import dev.waggle.manager.core.monitor.Monitor;
-import dev.waggle.manager.core.monitor.Validity;
+import dev.waggle.manager.core.reading.monitor.ManagerCondition;
+import dev.waggle.manager.core.reading.monitor.Metric;
+import dev.waggle.manager.core.reading.monitor.Monitor;
+import dev.waggle.manager.core.reading.monitor.Validity;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Condition;
 import dev.waggle.node.DiskSpace;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.security.NodeCertificate;
-import dev.waggle.manager.core.node.NodeCommands;
+import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
 import java.io.IOException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.cluster.LocalSwarm;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.payload.ConfigCommands;
-import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.commands.payload.ConfigCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.spec.ConfigSpec;
 import dev.waggle.model.spec.Role;

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.RootCertificate;
-import dev.waggle.manager.core.cluster.ClientCommands;
+import dev.waggle.manager.core.membership.cluster.ClientCommands;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.spec.Role;

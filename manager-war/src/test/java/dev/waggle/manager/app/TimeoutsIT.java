@@ -14,7 +14,7 @@ import dev.waggle.manager.adapter.raft.library.RunningRaft;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeKey;
-import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Role;
 import dev.waggle.testing.FreePorts;

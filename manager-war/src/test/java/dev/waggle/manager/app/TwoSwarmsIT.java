@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.manager.core.cluster.EpochRule;
-import dev.waggle.manager.core.cluster.LocalSwarm.State;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.node.NodeCommands;
-import dev.waggle.manager.core.service.ServiceCommands;
+import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.membership.cluster.EpochRule;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm.State;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.container.ContainerSpec;

@@ -12,7 +12,7 @@ import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeCertificate;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.adapter.security.ReloadableTls;
-import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;

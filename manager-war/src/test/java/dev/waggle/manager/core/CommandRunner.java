@@ -2,11 +2,11 @@ package dev.waggle.manager.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
 import java.util.function.Supplier;
 
 /** Runs commands one by one, each in a round of its own that commits. */

@@ -6,11 +6,11 @@ import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.serviceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.schedule.PlacementReport;
-import dev.waggle.manager.core.slot.DesiredState;
-import dev.waggle.manager.core.slot.NodeStanding;
-import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.deciders.schedule.PlacementReport;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.constraint.ConstraintMatcher;
 import dev.waggle.model.constraint.ConstraintParser;
 import dev.waggle.model.id.NodeId;

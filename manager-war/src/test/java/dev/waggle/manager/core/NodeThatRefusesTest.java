@@ -8,7 +8,7 @@ import static dev.waggle.manager.core.Clusters.serviceId;
 import static dev.waggle.manager.core.Clusters.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import java.util.List;

@@ -7,7 +7,7 @@ import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.serviceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -6,10 +6,10 @@ import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.serviceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.orchestrator.TaskDirt;
-import dev.waggle.manager.core.slot.NodeStanding;
-import dev.waggle.manager.core.slot.Place;
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;

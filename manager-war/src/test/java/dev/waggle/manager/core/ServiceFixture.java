@@ -1,6 +1,6 @@
 package dev.waggle.manager.core;
 
-import dev.waggle.manager.core.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Service;

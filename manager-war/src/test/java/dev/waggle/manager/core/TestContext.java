@@ -1,6 +1,6 @@
 package dev.waggle.manager.core;
 
-import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.DecisionContext;
 import java.time.Instant;
 
 /** Time as the test says, identities that count up. */

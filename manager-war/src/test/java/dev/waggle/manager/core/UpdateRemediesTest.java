@@ -6,7 +6,7 @@ import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.serviceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;

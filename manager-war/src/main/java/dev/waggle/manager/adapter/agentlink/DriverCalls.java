@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.agentlink;
 
 import dev.waggle.dispatch.SecretValue;
-import dev.waggle.manager.core.cluster.SecretDrivers;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.payload.DriverRequest;
+import dev.waggle.manager.core.agents.dispatch.DriverRequest;
+import dev.waggle.manager.core.membership.cluster.SecretDrivers;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.CallCounts;
 import dev.waggle.node.Threads;

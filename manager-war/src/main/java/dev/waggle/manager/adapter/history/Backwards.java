@@ -1,13 +1,13 @@
 package dev.waggle.manager.adapter.history;
 
 import dev.waggle.dispatch.Epoch;
-import dev.waggle.manager.core.history.EntryRange;
-import dev.waggle.manager.core.history.HistoryCursor;
-import dev.waggle.manager.core.history.HistoryKey;
-import dev.waggle.manager.core.history.HistoryLine;
-import dev.waggle.manager.core.history.HistoryQuery;
-import dev.waggle.manager.core.history.HistoryRow;
-import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.manager.core.reading.history.EntryRange;
+import dev.waggle.manager.core.reading.history.HistoryCursor;
+import dev.waggle.manager.core.reading.history.HistoryKey;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryQuery;
+import dev.waggle.manager.core.reading.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.HistoryTail;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;

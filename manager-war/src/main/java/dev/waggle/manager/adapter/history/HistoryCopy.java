@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.history.EntryRange;
-import dev.waggle.manager.core.history.HistoryLine;
-import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.EntryRange;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryRow;
 import jakarta.persistence.EntityManager;
 import java.time.Instant;
 import java.util.ArrayList;

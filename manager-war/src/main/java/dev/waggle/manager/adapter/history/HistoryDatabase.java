@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.history.HistoryLine;
-import dev.waggle.manager.core.history.HistoryPage;
-import dev.waggle.manager.core.history.HistoryQuery;
-import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryPage;
+import dev.waggle.manager.core.reading.history.HistoryQuery;
+import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.model.policy.Label;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;

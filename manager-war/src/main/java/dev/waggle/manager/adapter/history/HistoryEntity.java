@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.history.HistoryFacts;
-import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.HistoryFacts;
+import dev.waggle.manager.core.reading.history.HistoryRow;
 import jakarta.persistence.Column;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;

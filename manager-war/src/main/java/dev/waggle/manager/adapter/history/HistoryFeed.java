@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.history.HistoryCursor;
-import dev.waggle.manager.core.history.HistoryLine;
-import dev.waggle.manager.core.history.HistoryRows;
-import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.manager.core.reading.history.HistoryCursor;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryRows;
+import dev.waggle.manager.core.reading.history.HistoryTail;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import java.lang.System.Logger;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.manager.core.reading.history.HistoryTail;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;

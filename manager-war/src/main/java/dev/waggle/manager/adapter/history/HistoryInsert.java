@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.history.HistoryFacts;
-import dev.waggle.manager.core.history.HistoryKey;
-import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.HistoryFacts;
+import dev.waggle.manager.core.reading.history.HistoryKey;
+import dev.waggle.manager.core.reading.history.HistoryRow;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.PersistenceException;
 import java.sql.Connection;

@@ -1,13 +1,13 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.history.HistoryLine;
-import dev.waggle.manager.core.history.HistoryPage;
-import dev.waggle.manager.core.history.HistoryQuery;
-import dev.waggle.manager.core.history.HistoryReach;
-import dev.waggle.manager.core.history.HistoryReader;
-import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryPage;
+import dev.waggle.manager.core.reading.history.HistoryQuery;
+import dev.waggle.manager.core.reading.history.HistoryReach;
+import dev.waggle.manager.core.reading.history.HistoryReader;
+import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.node.Threads;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.history.EntryRange;
-import dev.waggle.manager.core.history.HistoryCursor;
-import dev.waggle.manager.core.history.HistoryLine;
-import dev.waggle.manager.core.history.HistoryPage;
-import dev.waggle.manager.core.history.HistoryQuery;
-import dev.waggle.manager.core.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.EntryRange;
+import dev.waggle.manager.core.reading.history.HistoryCursor;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryPage;
+import dev.waggle.manager.core.reading.history.HistoryQuery;
+import dev.waggle.manager.core.reading.history.HistoryRow;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.TypedQuery;
 import java.util.LinkedHashMap;

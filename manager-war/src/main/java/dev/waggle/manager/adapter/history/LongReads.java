@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.decision.Verdict;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.node.WorkLimiter;
 import java.time.Duration;
 import java.util.function.Supplier;

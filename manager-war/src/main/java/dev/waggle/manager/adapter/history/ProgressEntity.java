@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.history;
 
 import dev.waggle.dispatch.Epoch;
-import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.model.id.ClusterId;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.manager.core.history.HistoryCursor;
-import dev.waggle.manager.core.history.HistoryLine;
-import dev.waggle.manager.core.history.HistoryRow;
-import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.manager.core.reading.history.HistoryCursor;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.HistoryTail;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.IpVersion;
 import io.netty.util.NetUtil;

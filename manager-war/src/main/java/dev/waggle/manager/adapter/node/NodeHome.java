@@ -7,7 +7,7 @@ import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.DiskSpace;
 import dev.waggle.node.MembershipFile;

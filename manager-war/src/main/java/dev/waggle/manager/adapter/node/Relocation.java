@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import io.netty.util.NetUtil;
 import java.util.List;
 import java.util.Optional;

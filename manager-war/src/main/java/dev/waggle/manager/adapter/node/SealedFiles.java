@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.manager.core.cluster.LocalSwarm;
-import dev.waggle.manager.core.cluster.UnlockKeys;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.membership.cluster.UnlockKeys;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.UnlockedCredentials;

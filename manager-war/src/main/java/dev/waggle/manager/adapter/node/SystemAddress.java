@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.node;
 
 import dev.waggle.manager.adapter.node.SystemInterface.Kind;
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.net.IpVersion;
 import io.netty.util.NetUtil;
 import java.net.Inet4Address;

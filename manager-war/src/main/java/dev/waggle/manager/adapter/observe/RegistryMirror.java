@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.observe;
 
-import dev.waggle.manager.core.monitor.Metric;
+import dev.waggle.manager.core.reading.monitor.Metric;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

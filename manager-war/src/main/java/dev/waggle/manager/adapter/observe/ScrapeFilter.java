@@ -2,8 +2,8 @@ package dev.waggle.manager.adapter.observe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.manager.core.monitor.Exposition;
-import dev.waggle.manager.core.monitor.Metric;
+import dev.waggle.manager.core.reading.monitor.Exposition;
+import dev.waggle.manager.core.reading.monitor.Metric;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.raft;
 
-import dev.waggle.manager.core.decision.Outcome;
-import dev.waggle.manager.core.decision.ProposalLog;
-import dev.waggle.manager.core.raft.CommittedEntry;
-import dev.waggle.manager.core.raft.NotLeaderException;
+import dev.waggle.manager.core.membership.raft.CommittedEntry;
+import dev.waggle.manager.core.membership.raft.NotLeaderException;
 import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.manager.core.state.decision.Outcome;
+import dev.waggle.manager.core.state.decision.ProposalLog;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;

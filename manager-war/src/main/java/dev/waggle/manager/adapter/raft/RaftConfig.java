@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.raft;
 
 import dev.waggle.dispatch.Epoch;
-import dev.waggle.manager.core.raft.RaftTuning;
+import dev.waggle.manager.core.membership.raft.RaftTuning;
 import dev.waggle.model.id.ClusterId;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.InetSocketAddress;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.dispatch.Paths;
-import dev.waggle.manager.core.cluster.ClientCommands;
-import dev.waggle.manager.core.cluster.ClientIssuer;
-import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.membership.cluster.ClientCommands;
+import dev.waggle.manager.core.membership.cluster.ClientIssuer;
+import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;

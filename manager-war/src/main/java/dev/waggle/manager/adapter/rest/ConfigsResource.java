@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.query.ConfigList;
-import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.reading.lists.ConfigList;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Config;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;

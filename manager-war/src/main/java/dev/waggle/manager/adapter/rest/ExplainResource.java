@@ -1,13 +1,13 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.dispatch.Paths;
-import dev.waggle.manager.core.cluster.ManagerView;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.dispatch.ShownStatus;
-import dev.waggle.manager.core.query.References;
-import dev.waggle.manager.core.schedule.PlacementReport;
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.deciders.schedule.PlacementReport;
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.membership.cluster.ManagerView;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.view.survey.Texts;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.Task;

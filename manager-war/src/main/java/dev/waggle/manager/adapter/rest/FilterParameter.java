@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.json.FilterJson;
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import java.util.List;
 import java.util.Map;
 

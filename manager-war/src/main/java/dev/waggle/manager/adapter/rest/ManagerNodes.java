@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.manager.core.cluster.ManagerView;
+import dev.waggle.manager.core.membership.cluster.ManagerView;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.ManagerStatus;
 import dev.waggle.model.object.node.Reachability;

@@ -2,11 +2,11 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.NodeWrite;
-import dev.waggle.manager.core.cluster.ManagerView;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.dispatch.ShownStatus;
-import dev.waggle.manager.core.query.NodeList;
-import dev.waggle.manager.core.query.References;
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.membership.cluster.ManagerView;
+import dev.waggle.manager.core.reading.lists.NodeList;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.NodeSpec;
 import jakarta.inject.Inject;

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
 import dev.waggle.manager.adapter.rest.write.Sent;
-import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.state.decision.Proposals;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;

@@ -2,8 +2,8 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import java.nio.charset.StandardCharsets;
 
 /** Decodes the body of a request. */

@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.write.PayloadWrite;
-import dev.waggle.manager.core.cluster.HostEngine;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.query.References;
-import dev.waggle.manager.core.query.SecretList;
+import dev.waggle.manager.core.membership.cluster.HostEngine;
+import dev.waggle.manager.core.reading.lists.SecretList;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Secret;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;

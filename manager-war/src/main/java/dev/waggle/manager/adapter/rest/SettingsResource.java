@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.dispatch.Paths;
-import dev.waggle.manager.core.cluster.SettingsChange;
-import dev.waggle.manager.core.decision.Proposals;
+import dev.waggle.manager.core.membership.cluster.SettingsChange;
+import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.object.Cluster;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;

@@ -1,16 +1,16 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
-import dev.waggle.manager.core.cluster.ClusterCommands;
-import dev.waggle.manager.core.cluster.LocalSwarm;
-import dev.waggle.manager.core.cluster.RootCommands;
-import dev.waggle.manager.core.cluster.RootMaker;
-import dev.waggle.manager.core.cluster.SwarmMembership;
-import dev.waggle.manager.core.cluster.TokenRotation;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.membership.cluster.ClusterCommands;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.membership.cluster.RootCommands;
+import dev.waggle.manager.core.membership.cluster.RootMaker;
+import dev.waggle.manager.core.membership.cluster.SwarmMembership;
+import dev.waggle.manager.core.membership.cluster.TokenRotation;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.api.UnlockKey;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.dispatch.Headers;
-import dev.waggle.manager.core.cluster.HostEngine;
-import dev.waggle.manager.core.cluster.SwarmMembership;
+import dev.waggle.manager.core.membership.cluster.HostEngine;
+import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.EngineVersion;
 import dev.waggle.node.WaggleVersion;

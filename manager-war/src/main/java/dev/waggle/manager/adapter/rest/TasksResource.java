@@ -2,11 +2,11 @@ package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.manager.adapter.rest.list.CachedList;
 import dev.waggle.manager.adapter.rest.list.JsonCache;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.query.References;
-import dev.waggle.manager.core.query.TaskAnswers;
-import dev.waggle.manager.core.query.TaskList;
+import dev.waggle.manager.core.reading.lists.TaskAnswers;
+import dev.waggle.manager.core.reading.lists.TaskList;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Task;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;

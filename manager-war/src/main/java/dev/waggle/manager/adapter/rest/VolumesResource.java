@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.rest;
 
 import dev.waggle.dispatch.Paths;
-import dev.waggle.manager.core.csi.VolumeTroubles;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.query.References;
-import dev.waggle.manager.core.query.VolumeList;
+import dev.waggle.manager.core.commands.volume.VolumeCommands;
+import dev.waggle.manager.core.deciders.csi.VolumeTroubles;
+import dev.waggle.manager.core.reading.lists.VolumeList;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.volume.VolumeCommands;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.api.VolumeCreateRequest;
 import dev.waggle.model.api.VolumeInspect;
 import dev.waggle.model.id.VolumeId;

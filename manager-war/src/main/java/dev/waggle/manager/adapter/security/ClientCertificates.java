@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.manager.core.cluster.ClientRules;
+import dev.waggle.manager.core.membership.cluster.ClientRules;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.RemoteClient;
 import java.io.IOException;

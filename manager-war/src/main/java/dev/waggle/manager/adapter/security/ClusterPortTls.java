@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.manager.core.cluster.ClientRules;
+import dev.waggle.manager.core.membership.cluster.ClientRules;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;

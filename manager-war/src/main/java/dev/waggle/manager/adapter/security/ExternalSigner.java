@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.meta.Printable;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.manager.core.cluster.ClientRules;
+import dev.waggle.manager.core.membership.cluster.ClientRules;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.node.Threads;
 import dev.waggle.node.WholeFile;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.manager.core.cluster.ClientRules;
-import dev.waggle.manager.core.cluster.ClientRules.Root;
-import dev.waggle.manager.core.cluster.NewCluster;
-import dev.waggle.manager.core.cluster.RootMaker;
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.membership.cluster.ClientRules;
+import dev.waggle.manager.core.membership.cluster.ClientRules.Root;
+import dev.waggle.manager.core.membership.cluster.NewCluster;
+import dev.waggle.manager.core.membership.cluster.RootMaker;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;

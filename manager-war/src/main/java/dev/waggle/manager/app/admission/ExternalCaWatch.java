@@ -3,7 +3,7 @@ package dev.waggle.manager.app.admission;
 import dev.waggle.manager.adapter.security.ExternalRoot;
 import dev.waggle.manager.adapter.security.ExternalSigner;
 import dev.waggle.manager.adapter.security.NodeCertificate;
-import dev.waggle.manager.core.monitor.Metric;
+import dev.waggle.manager.core.reading.monitor.Metric;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.node.Threads;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.gate.access.Certificates.Listing;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeCertificate;
-import dev.waggle.manager.core.cluster.LateRenewal;
+import dev.waggle.manager.core.membership.cluster.LateRenewal;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;

@@ -3,8 +3,8 @@ package dev.waggle.manager.app.admission;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.waggle.manager.adapter.node.Addressing;
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.node.Threads;
 import java.io.EOFException;
 import java.io.IOException;

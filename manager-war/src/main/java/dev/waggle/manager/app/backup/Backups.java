@@ -2,13 +2,13 @@ package dev.waggle.manager.app.backup;
 
 import dev.waggle.dispatch.Followed;
 import dev.waggle.manager.adapter.raft.EntryCodec;
-import dev.waggle.manager.core.backup.BackupCommands;
-import dev.waggle.manager.core.backup.BackupService;
-import dev.waggle.manager.core.backup.RestoredState;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.membership.backup.BackupCommands;
+import dev.waggle.manager.core.membership.backup.BackupService;
+import dev.waggle.manager.core.membership.backup.RestoredState;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.api.RejoinRequest;

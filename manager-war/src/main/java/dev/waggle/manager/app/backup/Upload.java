@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.backup;
 
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.spec.Payload;
 import java.nio.ByteBuffer;

@@ -2,10 +2,10 @@ package dev.waggle.manager.app.console;
 
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.People;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.session.LinkTerms;
-import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.manager.core.commands.session.LinkTerms;
+import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.object.Cluster;

@@ -1,12 +1,12 @@
 package dev.waggle.manager.app.console;
 
-import dev.waggle.manager.core.decision.Features;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.Makers;
-import dev.waggle.manager.core.session.SessionChange;
+import dev.waggle.manager.core.commands.session.Asker;
+import dev.waggle.manager.core.commands.session.Makers;
+import dev.waggle.manager.core.commands.session.SessionChange;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.ConsoleSession;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.data.DataSearch;
-import dev.waggle.manager.core.data.Inventory;
-import dev.waggle.manager.core.data.NodeDisks;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

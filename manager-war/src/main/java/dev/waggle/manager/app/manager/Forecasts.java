@@ -1,16 +1,16 @@
 package dev.waggle.manager.app.manager;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.decision.Undecided;
-import dev.waggle.manager.core.dispatch.ShownStatus;
-import dev.waggle.manager.core.engine.Forecast;
-import dev.waggle.manager.core.forecast.Forecaster;
-import dev.waggle.manager.core.forecast.Plan;
-import dev.waggle.manager.core.forecast.WhatIf;
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.leader.Forecast;
+import dev.waggle.manager.core.reading.forecast.Forecaster;
+import dev.waggle.manager.core.reading.forecast.Plan;
+import dev.waggle.manager.core.reading.forecast.WhatIf;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.node.WorkLimiter;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.decision.Outcome;
-import dev.waggle.manager.core.decision.ProposalLog;
 import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.manager.core.state.decision.Outcome;
+import dev.waggle.manager.core.state.decision.ProposalLog;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.NodeId;
 import java.math.BigInteger;
 import java.security.SecureRandom;

@@ -4,21 +4,21 @@ import dev.waggle.manager.adapter.raft.JGroupsRaftLog;
 import dev.waggle.manager.adapter.raft.RaftConfig;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
-import dev.waggle.manager.core.cluster.Leaderless;
-import dev.waggle.manager.core.cluster.Leaderless.Condition;
-import dev.waggle.manager.core.cluster.Leaderless.Voter;
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.dispatch.ProbeRequest;
-import dev.waggle.manager.core.dispatch.ProbeResult;
-import dev.waggle.manager.core.monitor.LogCondition;
-import dev.waggle.manager.core.raft.Leadership;
-import dev.waggle.manager.core.raft.RaftStatus;
+import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
+import dev.waggle.manager.core.agents.dispatch.ProbeResult;
+import dev.waggle.manager.core.membership.cluster.Leaderless;
+import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
+import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.raft.Leadership;
+import dev.waggle.manager.core.membership.raft.RaftStatus;
+import dev.waggle.manager.core.reading.health.Authors;
+import dev.waggle.manager.core.reading.health.Facts;
+import dev.waggle.manager.core.reading.monitor.LogCondition;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
-import dev.waggle.manager.core.view.survey.Authors;
-import dev.waggle.manager.core.view.survey.Facts;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import java.lang.System.Logger;
@@ -88,7 +88,8 @@ public final class ManagerRuntime implements AutoCloseable {
   /**
    * Opens the log and connects to the other managers; blocks up to some ten seconds.
    *
-   * @throws dev.waggle.manager.core.raft.RaftStartException with one line that says what to do
+   * @throws dev.waggle.manager.core.membership.raft.RaftStartException with one line that says what
+   *     to do
    */
   public static ManagerRuntime open(
       NodeId self, RaftConfig config, LogCipher cipher, Watcher watcher) {
@@ -100,7 +101,8 @@ public final class ManagerRuntime implements AutoCloseable {
    * Opens the log as the only voter of a new group, whoever else voted before; returns when this
    * manager leads it.
    *
-   * @throws dev.waggle.manager.core.raft.RaftStartException with one line that says what to do
+   * @throws dev.waggle.manager.core.membership.raft.RaftStartException with one line that says what
+   *     to do
    */
   public static ManagerRuntime force(
       NodeId self, RaftConfig config, LogCipher cipher, Watcher watcher) {

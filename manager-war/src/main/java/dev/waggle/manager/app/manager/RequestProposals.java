@@ -1,10 +1,10 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.ForwardedRequest;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.id.ConsoleSessionId;
 import java.util.Optional;
 import java.util.function.LongConsumer;

@@ -1,12 +1,12 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.cluster.QuorumMargin;
-import dev.waggle.manager.core.cluster.RoleCommands;
-import dev.waggle.manager.core.cluster.RoleStep;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.cluster.QuorumMargin;
+import dev.waggle.manager.core.membership.cluster.RoleCommands;
+import dev.waggle.manager.core.membership.cluster.RoleStep;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.node.Recheck;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.lifecycle.OpenLog;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.lifecycle.OpenLog;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import java.util.Optional;

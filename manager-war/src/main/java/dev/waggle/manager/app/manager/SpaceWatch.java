@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.manager.core.monitor.LogCondition;
-import dev.waggle.manager.core.monitor.LogSpace;
+import dev.waggle.manager.core.reading.monitor.LogCondition;
+import dev.waggle.manager.core.reading.monitor.LogSpace;
 import dev.waggle.node.DiskSpace;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

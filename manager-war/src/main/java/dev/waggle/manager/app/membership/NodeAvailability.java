@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.spec.Availability;
 import java.util.Locale;
 import java.util.Optional;

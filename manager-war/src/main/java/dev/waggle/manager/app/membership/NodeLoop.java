@@ -1,15 +1,15 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.lifecycle.LocalStatus;
-import dev.waggle.manager.core.lifecycle.NodeAction;
-import dev.waggle.manager.core.lifecycle.NodeEffect;
-import dev.waggle.manager.core.lifecycle.NodeEvent;
-import dev.waggle.manager.core.lifecycle.NodeFacts;
-import dev.waggle.manager.core.lifecycle.NodeQuery;
-import dev.waggle.manager.core.lifecycle.NodeRequest;
-import dev.waggle.manager.core.lifecycle.NodeStepper;
+import dev.waggle.manager.core.membership.lifecycle.LocalStatus;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction;
+import dev.waggle.manager.core.membership.lifecycle.NodeEffect;
+import dev.waggle.manager.core.membership.lifecycle.NodeEvent;
+import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery;
+import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
+import dev.waggle.manager.core.membership.lifecycle.NodeStepper;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.node.Threads;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

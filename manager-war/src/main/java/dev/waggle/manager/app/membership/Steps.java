@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.manager.core.lifecycle.Step;
+import dev.waggle.manager.core.membership.lifecycle.Step;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 

@@ -1,5 +1,3 @@
-/** The replicated state, and the changes that lead from one state to the next. */
-@NullMarked
+/** The replicated state, and the transactions that change it. Uses no other part of the core. */
+@org.jspecify.annotations.NullMarked
 package dev.waggle.manager.core.state;
-
-import org.jspecify.annotations.NullMarked;

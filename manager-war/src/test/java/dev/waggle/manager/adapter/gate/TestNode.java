@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate;
 
-import static dev.waggle.manager.core.dispatch.Dispatcher.Heard.NO_SESSION;
+import static dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard.NO_SESSION;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.manager.adapter.gate.access.Certificates;
@@ -11,8 +11,8 @@ import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
 import dev.waggle.manager.adapter.gate.events.EventSources;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
-import dev.waggle.manager.core.history.EntryLog;
-import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.manager.core.reading.history.EntryLog;
+import dev.waggle.manager.core.reading.history.HistoryTail;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,8 +4,8 @@ import static dev.waggle.manager.core.Clusters.service;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.Epoch;
-import dev.waggle.manager.core.history.EntryLog;
-import dev.waggle.manager.core.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.EntryLog;
+import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;

@@ -4,12 +4,12 @@ import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.Epoch;
-import dev.waggle.manager.core.history.EntryLog;
-import dev.waggle.manager.core.history.HistoryCursor;
-import dev.waggle.manager.core.history.HistoryLine;
-import dev.waggle.manager.core.history.HistoryQuery;
-import dev.waggle.manager.core.history.HistoryRows;
-import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.manager.core.reading.history.EntryLog;
+import dev.waggle.manager.core.reading.history.HistoryCursor;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryQuery;
+import dev.waggle.manager.core.reading.history.HistoryRows;
+import dev.waggle.manager.core.reading.history.HistoryTail;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.StoredObject;

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.cluster.HostEngine;
+import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.testing.FakeNode;

@@ -8,7 +8,7 @@ import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;

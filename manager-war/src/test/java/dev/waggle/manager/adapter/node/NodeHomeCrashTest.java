@@ -6,7 +6,7 @@ import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.manager.core.lifecycle.PendingJoin;
+import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.dispatch.LockSetting;
 import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.manager.core.cluster.LocalSwarm;
-import dev.waggle.manager.core.cluster.UnlockKeys;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.membership.cluster.UnlockKeys;
 import dev.waggle.node.NodeDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static dev.waggle.manager.core.Clusters.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.payload.Payloads;
-import dev.waggle.manager.core.session.LinkTerms;
-import dev.waggle.manager.core.session.Swarms;
+import dev.waggle.manager.core.commands.payload.Payloads;
+import dev.waggle.manager.core.commands.session.LinkTerms;
+import dev.waggle.manager.core.commands.session.Swarms;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.engine.ControlLimits;
+import dev.waggle.manager.core.leader.ControlLimits;
 import dev.waggle.manager.core.state.Change;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.model.spec.service.ServiceSpec;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.warn.ObjectWarnings;
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.testing.FieldPaths;
 import dev.waggle.testing.SpecFields;

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.node.WorkLimiter;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedHashMap;

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.waggle.dispatch.logs.LogSelection;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.logs.LogOrder;
+import dev.waggle.manager.core.agents.logs.LogOrder;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.ApiVersion;
 import java.util.List;
 import java.util.Optional;

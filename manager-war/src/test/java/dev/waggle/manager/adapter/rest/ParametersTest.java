@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

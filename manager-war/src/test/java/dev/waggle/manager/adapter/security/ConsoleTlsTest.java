@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.manager.core.cluster.ClientRules;
+import dev.waggle.manager.core.membership.cluster.ClientRules;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;

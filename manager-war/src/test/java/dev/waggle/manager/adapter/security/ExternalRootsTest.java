@@ -3,12 +3,12 @@ package dev.waggle.manager.adapter.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.manager.core.cluster.Admitted;
-import dev.waggle.manager.core.cluster.ClusterCommands;
-import dev.waggle.manager.core.cluster.NewCluster;
-import dev.waggle.manager.core.cluster.OlderNodes;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.dispatch.Dispatcher;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher;
+import dev.waggle.manager.core.membership.cluster.Admitted;
+import dev.waggle.manager.core.membership.cluster.ClusterCommands;
+import dev.waggle.manager.core.membership.cluster.NewCluster;
+import dev.waggle.manager.core.membership.cluster.OlderNodes;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.meta.Feature;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.cluster.ClusterCommands;
-import dev.waggle.manager.core.cluster.NewNode;
-import dev.waggle.manager.core.cluster.RootRotator;
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.dispatch.Dispatcher;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher;
+import dev.waggle.manager.core.membership.cluster.ClusterCommands;
+import dev.waggle.manager.core.membership.cluster.NewNode;
+import dev.waggle.manager.core.membership.cluster.RootRotator;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeDescription;

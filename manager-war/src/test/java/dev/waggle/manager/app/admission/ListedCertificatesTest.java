@@ -14,7 +14,7 @@ import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.cluster.LateRenewal;
+import dev.waggle.manager.core.membership.cluster.LateRenewal;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ClusterId;

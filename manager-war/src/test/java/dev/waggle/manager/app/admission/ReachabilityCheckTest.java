@@ -2,7 +2,7 @@ package dev.waggle.manager.app.admission;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

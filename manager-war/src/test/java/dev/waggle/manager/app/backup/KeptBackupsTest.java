@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.backup.RestoredState;
-import dev.waggle.manager.core.cluster.NewNode;
-import dev.waggle.manager.core.slot.NodeStanding;
-import dev.waggle.manager.core.stack.Stack;
-import dev.waggle.manager.core.stack.StackReport;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.membership.backup.RestoredState;
+import dev.waggle.manager.core.membership.cluster.NewNode;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.net.Lease;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Network;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.console;
 
 import static dev.waggle.manager.app.console.ConsoleManager.ROOT;
-import static dev.waggle.manager.core.session.Swarms.ofFormat;
+import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +9,7 @@ import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.session.SignIn;
+import dev.waggle.manager.core.commands.session.SignIn;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.testing.FreePorts;

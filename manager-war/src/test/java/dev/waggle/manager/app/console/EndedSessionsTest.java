@@ -1,19 +1,19 @@
 package dev.waggle.manager.app.console;
 
 import static dev.waggle.manager.app.console.ConsoleManager.ROOT;
-import static dev.waggle.manager.core.session.Swarms.ofFormat;
+import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.Verdict;
-import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.SessionCommands;
-import dev.waggle.manager.core.session.SessionSummary;
-import dev.waggle.manager.core.session.SignIn;
+import dev.waggle.manager.core.commands.session.Asker;
+import dev.waggle.manager.core.commands.session.SessionCommands;
+import dev.waggle.manager.core.commands.session.SessionSummary;
+import dev.waggle.manager.core.commands.session.SignIn;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.id.ConsoleSessionId;
 import java.io.IOException;

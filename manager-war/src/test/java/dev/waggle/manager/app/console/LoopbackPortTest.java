@@ -1,6 +1,6 @@
 package dev.waggle.manager.app.console;
 
-import static dev.waggle.manager.core.session.Swarms.ofFormat;
+import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static dev.waggle.model.object.ConsoleRole.ADMINISTRATOR;
 import static dev.waggle.model.object.ConsoleRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;

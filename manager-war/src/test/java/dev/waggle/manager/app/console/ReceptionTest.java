@@ -1,7 +1,7 @@
 package dev.waggle.manager.app.console;
 
 import static dev.waggle.manager.app.console.ConsoleManager.ROOT;
-import static dev.waggle.manager.core.session.Swarms.ofFormat;
+import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,13 +11,13 @@ import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.session.Asker;
-import dev.waggle.manager.core.session.ConsoleLogins;
-import dev.waggle.manager.core.session.SessionChange;
-import dev.waggle.manager.core.session.SessionCommands;
-import dev.waggle.manager.core.session.SessionSummary;
-import dev.waggle.manager.core.session.SignIn;
-import dev.waggle.manager.core.session.Swarms;
+import dev.waggle.manager.core.commands.session.Asker;
+import dev.waggle.manager.core.commands.session.ConsoleLogins;
+import dev.waggle.manager.core.commands.session.SessionChange;
+import dev.waggle.manager.core.commands.session.SessionCommands;
+import dev.waggle.manager.core.commands.session.SessionSummary;
+import dev.waggle.manager.core.commands.session.SignIn;
+import dev.waggle.manager.core.commands.session.Swarms;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.api.LinkGrant;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.data.DataSearch;
-import dev.waggle.manager.core.data.Inventory;
-import dev.waggle.manager.core.data.NodeDisks;
-import dev.waggle.manager.core.decision.Command;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import java.time.Duration;

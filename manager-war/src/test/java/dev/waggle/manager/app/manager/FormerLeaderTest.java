@@ -7,13 +7,13 @@ import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.manager.core.decision.Outcome;
-import dev.waggle.manager.core.dispatch.ProbeRequest;
-import dev.waggle.manager.core.dispatch.ProbeResult;
+import dev.waggle.manager.core.agents.dispatch.ProbeRequest;
+import dev.waggle.manager.core.agents.dispatch.ProbeResult;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.manager.core.state.decision.Outcome;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.dispatch.ShownStatus;
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
 import java.util.Map;

@@ -2,10 +2,10 @@ package dev.waggle.manager.app.manager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Verdict;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;

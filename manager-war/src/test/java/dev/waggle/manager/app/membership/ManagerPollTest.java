@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.manager.adapter.node.LockedGreeting;
-import dev.waggle.manager.core.cluster.EpochRule;
+import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.testing.FreePorts;
 import java.net.InetAddress;

@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.bench;
 
 import dev.waggle.manager.core.TestContext;
-import dev.waggle.manager.core.decision.Stamps;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.StateReducer;
 import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.manager.core.state.decision.Stamps;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;

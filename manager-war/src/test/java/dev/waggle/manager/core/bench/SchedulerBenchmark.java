@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.bench;
 
 import dev.waggle.manager.core.TestContext;
-import dev.waggle.manager.core.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.manager.core.Clusters;
-import dev.waggle.manager.core.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Task;

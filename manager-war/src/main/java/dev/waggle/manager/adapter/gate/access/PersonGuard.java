@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.access;
 
 import dev.waggle.dispatch.Headers;
-import dev.waggle.manager.core.session.SessionCommands;
+import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.model.object.ConsoleRole;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;

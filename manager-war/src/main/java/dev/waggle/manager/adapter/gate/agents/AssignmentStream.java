@@ -4,7 +4,7 @@ import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Responder;
-import dev.waggle.manager.core.dispatch.AgentDispatch;
+import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
 import dev.waggle.node.Packing;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

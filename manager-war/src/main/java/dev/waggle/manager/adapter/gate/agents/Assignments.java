@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.manager.core.dispatch.AgentDispatch;
+import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
 import dev.waggle.model.id.NodeId;
 import java.util.function.Consumer;
 

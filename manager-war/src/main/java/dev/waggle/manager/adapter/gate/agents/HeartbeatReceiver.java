@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.dispatch.SessionId;
-import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
 import dev.waggle.model.id.NodeId;
 import java.util.function.Consumer;
 

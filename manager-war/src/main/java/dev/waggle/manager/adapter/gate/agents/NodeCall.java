@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.gate.agents;
 import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.http.KeepAlive;
-import dev.waggle.manager.core.logs.Calls;
+import dev.waggle.manager.core.agents.logs.Calls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -9,7 +9,7 @@ import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
-import dev.waggle.manager.core.query.PruneFilter;
+import dev.waggle.manager.core.reading.lists.PruneFilter;
 import dev.waggle.model.api.GoBoolean;
 import io.netty.handler.codec.http.HttpMethod;
 import java.net.URLEncoder;

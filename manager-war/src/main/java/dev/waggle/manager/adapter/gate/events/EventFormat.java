@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.events;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.events.SwarmEvent;
+import dev.waggle.manager.core.reading.dockerevents.SwarmEvent;
 import dev.waggle.model.api.ApiVersion;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.events;
 
-import dev.waggle.manager.core.events.SwarmEvent;
-import dev.waggle.manager.core.events.SwarmEvents;
+import dev.waggle.manager.core.reading.dockerevents.SwarmEvent;
+import dev.waggle.manager.core.reading.dockerevents.SwarmEvents;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.events;
 
 import dev.waggle.manager.adapter.gate.access.SharedPool;
-import dev.waggle.manager.core.history.HistoryTail;
+import dev.waggle.manager.core.reading.history.HistoryTail;
 
 /**
  * What the two streams of events read.

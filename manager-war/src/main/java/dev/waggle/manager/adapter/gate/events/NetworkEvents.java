@@ -9,7 +9,7 @@ import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.network.AddedDns;
 import dev.waggle.manager.adapter.gate.network.KnownNetworks;
 import dev.waggle.manager.adapter.gate.network.SwarmNetwork;
-import dev.waggle.manager.core.events.EventQuery;
+import dev.waggle.manager.core.reading.dockerevents.EventQuery;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package dev.waggle.manager.adapter.gate.network;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
-import dev.waggle.manager.core.network.PredefinedNetworks;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Network;

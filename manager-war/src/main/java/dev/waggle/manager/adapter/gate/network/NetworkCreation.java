@@ -9,7 +9,7 @@ import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.core.network.NetworkCommands;
+import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.net.OverlayLabels;
 import java.nio.charset.StandardCharsets;

@@ -8,7 +8,7 @@ import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.http.Refusal;
-import dev.waggle.manager.core.query.NetworkList;
+import dev.waggle.manager.core.reading.lists.NetworkList;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.node.AgentSocket;
 import io.netty.handler.codec.http.HttpMethod;

@@ -7,7 +7,7 @@ import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
-import dev.waggle.manager.core.query.PruneFilter;
+import dev.waggle.manager.core.reading.lists.PruneFilter;
 import dev.waggle.model.net.OverlayLabels;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.OffsetDateTime;

@@ -11,7 +11,7 @@ import dev.waggle.manager.adapter.gate.upstream.Backends;
 import dev.waggle.manager.adapter.gate.upstream.LeaderSearch;
 import dev.waggle.manager.adapter.gate.upstream.OutgoingHead;
 import dev.waggle.manager.adapter.gate.upstream.Target;
-import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.api.ApiVersion;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpContent;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.gate.proxy;
 
-import dev.waggle.manager.core.monitor.Durations;
-import dev.waggle.manager.core.monitor.Metric;
-import dev.waggle.manager.core.monitor.Metric.Sample;
+import dev.waggle.manager.core.reading.monitor.Durations;
+import dev.waggle.manager.core.reading.monitor.Metric;
+import dev.waggle.manager.core.reading.monitor.Metric.Sample;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.proxy;
 
-import dev.waggle.manager.core.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import java.util.Optional;
 import java.util.UUID;
 

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.upstream;
 
-import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.state.decision.Undecided;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.http.ServerSyntax;
-import dev.waggle.manager.core.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.model.api.ApiVersion;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;

@@ -6,7 +6,7 @@ import dev.waggle.dispatch.Headers;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
-import dev.waggle.manager.core.decision.Undecided;
+import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.node.AgentSocket;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

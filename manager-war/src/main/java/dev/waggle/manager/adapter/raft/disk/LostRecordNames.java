@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.raft.LostRecord;
+import dev.waggle.manager.core.membership.raft.LostRecord;
 import java.security.SecureRandom;
 
 /** Gives a record that was found lost the name by which the operator accepts it. */

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.raft.disk;
 
-import dev.waggle.manager.core.raft.LostRecord;
+import dev.waggle.manager.core.membership.raft.LostRecord;
 import java.util.Optional;
 
 /** How entries lie in the file, and what can be told of a record that cannot be read (R14, R20). */

@@ -2,11 +2,11 @@ package dev.waggle.manager.adapter.rest.console;
 
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.data.NodeDisks;
-import dev.waggle.manager.core.data.VolumeSurvey;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.decision.RejectedException;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.reading.volumes.VolumeSurvey;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.node.WorkLimiter;
 import jakarta.inject.Inject;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import dev.waggle.manager.core.payload.Replaced;
+import dev.waggle.manager.core.commands.payload.Replaced;
 import dev.waggle.model.object.Service;
 import java.util.List;
 

@@ -2,10 +2,10 @@ package dev.waggle.manager.adapter.rest.console;
 
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.view.ViewSource;
-import dev.waggle.manager.core.view.usage.UsageQuery;
-import dev.waggle.manager.core.view.usage.UsageView;
+import dev.waggle.manager.core.reading.console.ViewSource;
+import dev.waggle.manager.core.reading.usage.UsageQuery;
+import dev.waggle.manager.core.reading.usage.UsageView;
+import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.usage.UsageAnswer;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;

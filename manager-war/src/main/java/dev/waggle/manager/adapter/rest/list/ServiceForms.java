@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.rest.list;
 
-import dev.waggle.manager.core.query.ServiceStatusCounts;
+import dev.waggle.manager.core.reading.lists.ServiceStatusCounts;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.object.Service;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest.monitor;
 
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.monitor.Monitor;
+import dev.waggle.manager.core.reading.monitor.Monitor;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;

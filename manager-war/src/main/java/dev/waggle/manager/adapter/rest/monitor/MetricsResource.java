@@ -3,8 +3,8 @@ package dev.waggle.manager.adapter.rest.monitor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.monitor.Exposition;
-import dev.waggle.manager.core.monitor.Monitor;
+import dev.waggle.manager.core.reading.monitor.Exposition;
+import dev.waggle.manager.core.reading.monitor.Monitor;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

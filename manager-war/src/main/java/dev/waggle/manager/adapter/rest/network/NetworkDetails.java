@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.rest.network;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.network.NetworkGuests;
-import dev.waggle.manager.core.query.TaskNames;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.manager.core.state.lookup.TaskNames;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.api.NetworkPeer;
 import dev.waggle.model.api.NetworkService;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
 import dev.waggle.dispatch.Paths;
-import dev.waggle.manager.core.forecast.Plan;
-import dev.waggle.manager.core.forecast.WhatIf;
+import dev.waggle.manager.core.reading.forecast.Plan;
+import dev.waggle.manager.core.reading.forecast.WhatIf;
 
 /** The questions about the future. */
 final class PlanOperations {

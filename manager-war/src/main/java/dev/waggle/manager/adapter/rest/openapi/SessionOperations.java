@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
 import dev.waggle.dispatch.Paths;
-import dev.waggle.manager.core.session.SessionSummary;
-import dev.waggle.manager.core.session.SignIn;
+import dev.waggle.manager.core.commands.session.SessionSummary;
+import dev.waggle.manager.core.commands.session.SignIn;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 

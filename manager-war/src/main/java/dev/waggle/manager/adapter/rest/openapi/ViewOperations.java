@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
 import dev.waggle.dispatch.Paths;
-import dev.waggle.manager.core.policy.RebalanceReport;
-import dev.waggle.manager.core.view.NetworkView;
-import dev.waggle.manager.core.view.ServiceReport;
-import dev.waggle.manager.core.view.ServiceView;
-import dev.waggle.manager.core.view.ViewKind;
-import dev.waggle.manager.core.view.ViewQuery;
+import dev.waggle.manager.core.reading.console.NetworkView;
+import dev.waggle.manager.core.reading.console.ServiceReport;
+import dev.waggle.manager.core.reading.console.ServiceView;
+import dev.waggle.manager.core.reading.console.ViewKind;
+import dev.waggle.manager.core.reading.console.ViewQuery;
+import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.model.usage.UsageAnswer;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.waggle.dispatch.RootAnswer;
 import dev.waggle.manager.adapter.rest.EmptyAnswer;
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.cluster.Admission;
+import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.model.id.NodeId;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest.peer;
 
-import dev.waggle.manager.core.decision.RejectedException;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;

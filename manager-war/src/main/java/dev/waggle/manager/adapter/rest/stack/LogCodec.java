@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.stack.StackCodec;
+import dev.waggle.manager.core.commands.stack.StackCodec;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;

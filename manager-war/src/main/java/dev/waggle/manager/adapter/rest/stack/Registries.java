@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest.stack;
 
-import dev.waggle.manager.core.cluster.HostEngine;
-import dev.waggle.manager.core.stack.ImagePins;
+import dev.waggle.manager.core.commands.stack.ImagePins;
+import dev.waggle.manager.core.membership.cluster.HostEngine;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

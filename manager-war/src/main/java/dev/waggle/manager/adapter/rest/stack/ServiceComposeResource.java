@@ -2,9 +2,9 @@ package dev.waggle.manager.adapter.rest.stack;
 
 import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
-import dev.waggle.manager.core.decision.Proposals;
-import dev.waggle.manager.core.query.References;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Service;
 import dev.waggle.node.WorkLimiter;
 import jakarta.inject.Inject;

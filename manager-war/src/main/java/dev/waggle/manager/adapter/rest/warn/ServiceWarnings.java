@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.rest.warn;
 
-import dev.waggle.manager.core.data.DataAdvice;
-import dev.waggle.manager.core.policy.AutoscaleReport;
-import dev.waggle.manager.core.policy.PolicyWarnings;
-import dev.waggle.manager.core.schedule.SpreadRanker;
-import dev.waggle.manager.core.slot.DataClaims;
-import dev.waggle.manager.core.slot.VolumePins;
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.schedule.SpreadRanker;
+import dev.waggle.manager.core.reading.policy.AutoscaleReport;
+import dev.waggle.manager.core.reading.policy.PolicyWarnings;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.meta.Printable;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Driver;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.rest.write;
 
-import dev.waggle.manager.core.cluster.LogMembers;
-import dev.waggle.manager.core.decision.AllOrNone;
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.decision.Verdict;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.AllOrNone;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.spec.Payload;
 import java.net.URLDecoder;

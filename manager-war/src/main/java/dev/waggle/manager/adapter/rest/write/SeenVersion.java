@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.rest.write;
 
-import dev.waggle.manager.core.decision.Unchanged;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Unchanged;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;

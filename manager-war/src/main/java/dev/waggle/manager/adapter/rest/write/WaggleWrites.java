@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.rest.write;
 
-import dev.waggle.manager.core.decision.Command;
-import dev.waggle.manager.core.node.NodeCommands;
-import dev.waggle.manager.core.payload.ConfigCommands;
-import dev.waggle.manager.core.payload.Replaced;
-import dev.waggle.manager.core.payload.SecretCommands;
-import dev.waggle.manager.core.service.ServiceAdjustment;
-import dev.waggle.manager.core.service.ServiceRollback;
+import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.commands.payload.ConfigCommands;
+import dev.waggle.manager.core.commands.payload.Replaced;
+import dev.waggle.manager.core.commands.payload.SecretCommands;
+import dev.waggle.manager.core.commands.service.ServiceAdjustment;
+import dev.waggle.manager.core.commands.service.ServiceRollback;
+import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.spec.Availability;

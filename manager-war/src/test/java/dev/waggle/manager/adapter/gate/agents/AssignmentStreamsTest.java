@@ -16,7 +16,7 @@ import dev.waggle.manager.adapter.gate.TestCa;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
-import dev.waggle.manager.core.dispatch.AgentDispatch.Stream;
+import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Packing;

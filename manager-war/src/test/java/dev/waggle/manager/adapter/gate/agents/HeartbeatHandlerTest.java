@@ -11,7 +11,7 @@ import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.TestCa;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
-import dev.waggle.manager.core.dispatch.Dispatcher.Heard;
+import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
 import dev.waggle.model.id.NodeId;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -21,7 +21,7 @@ import dev.waggle.manager.adapter.gate.TestCa;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
-import dev.waggle.manager.core.logs.LogOrder;
+import dev.waggle.manager.core.agents.logs.LogOrder;
 import dev.waggle.manager.core.state.ClusterState;
 import java.io.IOException;
 import java.net.InetSocketAddress;

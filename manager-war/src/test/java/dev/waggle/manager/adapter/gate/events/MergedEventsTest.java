@@ -9,7 +9,7 @@ import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.Eventually;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
-import dev.waggle.manager.core.history.EntryLog;
+import dev.waggle.manager.core.reading.history.EntryLog;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.model.api.ApiVersion;
 import jakarta.ws.rs.HEAD;

@@ -8,7 +8,7 @@ import dev.waggle.manager.adapter.gate.FakeServer;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
-import dev.waggle.manager.core.monitor.Exposition;
+import dev.waggle.manager.core.reading.monitor.Exposition;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;

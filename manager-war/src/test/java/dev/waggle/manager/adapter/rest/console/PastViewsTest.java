@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.json.EngineJson;
-import dev.waggle.manager.core.decision.RejectedException;
-import dev.waggle.manager.core.history.EntryLog;
-import dev.waggle.manager.core.history.HistoryReader;
-import dev.waggle.manager.core.history.Recording;
+import dev.waggle.manager.core.reading.history.EntryLog;
+import dev.waggle.manager.core.reading.history.HistoryReader;
+import dev.waggle.manager.core.reading.history.Recording;
+import dev.waggle.manager.core.state.decision.RejectedException;
 import java.lang.reflect.Proxy;
 import java.time.InstantSource;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
-import dev.waggle.manager.core.decision.Features;
+import dev.waggle.manager.core.state.decision.Features;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.NetworkCreateRequest;
 import dev.waggle.model.api.NetworkInspect;

@@ -1,0 +1,209 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.dispatch.AssignmentChange;
+import dev.waggle.dispatch.AssignmentSet;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.data.DataGuard;
+import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.RegistryAccount;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.task.TaskState;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** What each agent is told of a state, and of the way from one state to a later one. */
+public final class AssignmentPlanner {
+  private AssignmentPlanner() {}
+
+  /**
+   * Nodes that may have to be told something of an applied entry.
+   *
+   * @param logins whether registry secrets are in use: a task that runs has its login withdrawn
+   */
+  public static SortedSet<NodeId> concerned(List<ClusterEvent> events, boolean logins) {
+    SortedSet<NodeId> nodes = new TreeSet<>();
+    events.stream()
+        .filter(event -> !isProgress(event, logins ? TaskState.STARTING : TaskState.RUNNING))
+        .flatMap(event -> Stream.concat(event.before().stream(), event.after().stream()))
+        .forEach(object -> nodeOf(object).ifPresent(nodes::add));
+    return nodes;
+  }
+
+  /** A task's step towards running changes nothing that its node is told. */
+  private static boolean isProgress(ClusterEvent event, TaskState upTo) {
+    return event.before().orElse(null) instanceof Task before
+        && event.after().orElse(null) instanceof Task after
+        && isAssigned(before)
+        && after.state().isAfter(before.state())
+        && !after.state().isAfter(upTo)
+        && after.desiredState() == before.desiredState();
+  }
+
+  /** Whether the event is about a registry secret, which any node may pull with. */
+  static boolean concernsAll(ClusterEvent event) {
+    return event.ref().kind() == ObjectKind.SECRET
+        && Stream.concat(event.before().stream(), event.after().stream())
+            .anyMatch(
+                object ->
+                    object instanceof Secret secret && Labels.registry(secret.spec()).isPresent());
+  }
+
+  private static Optional<NodeId> nodeOf(StoredObject object) {
+    if (object instanceof Node node) {
+      return Optional.of(node.id());
+    }
+    return object instanceof Task task ? task.nodeId() : Optional.empty();
+  }
+
+  /** All managers that have an address, in the order of their ids. */
+  public static List<ManagerAddress> managers(ClusterState state) {
+    return state.nodes().stream()
+        .filter(node -> node.role() == Role.MANAGER)
+        .filter(node -> node.bookkeeping().raftId().isPresent())
+        .flatMap(
+            node ->
+                node.bookkeeping().clusterAddr().stream()
+                    .map(addr -> new ManagerAddress(node.id(), addr)))
+        .toList();
+  }
+
+  /**
+   * Everything that the node has to run.
+   *
+   * @param term in which this manager leads
+   */
+  static AssignmentSet complete(ClusterState state, NodeId node, long term, long sequence) {
+    List<AssignedTask> tasks =
+        state.tasksOn(node).stream()
+            .filter(AssignmentPlanner::isAssigned)
+            .map(task -> assigned(state, task))
+            .toList();
+    NeededPayloads needed = NeededPayloads.of(state, node);
+    return new AssignmentSet(
+        fence(state, term),
+        sequence,
+        tasks,
+        List.copyOf(needed.secrets().values()),
+        List.copyOf(needed.configs().values()));
+  }
+
+  /** What the node must know to come from one state to the other; empty if nothing. */
+  static Optional<AssignmentChange> between(
+      ClusterState before, ClusterState after, NodeId node, long term, long sequence) {
+    Map<TaskId, Task> known = new LinkedHashMap<>();
+    before.tasksOn(node).forEach(task -> known.put(task.id(), task));
+    List<AssignedTask> changed =
+        after.tasksOn(node).stream()
+            .filter(AssignmentPlanner::isAssigned)
+            .filter(
+                task ->
+                    isNewsToAgent(Optional.ofNullable(known.get(task.id())), task)
+                        || !login(before, task).equals(login(after, task))
+                        || !guard(before, task).equals(guard(after, task)))
+            .map(task -> assigned(after, task))
+            .toList();
+    after.tasksOn(node).forEach(task -> known.remove(task.id()));
+    List<TaskId> removed =
+        known.values().stream().filter(AssignmentPlanner::isAssigned).map(Task::id).toList();
+
+    NeededPayloads held = NeededPayloads.of(before, node);
+    NeededPayloads needed = NeededPayloads.of(after, node);
+    AssignmentChange change =
+        new AssignmentChange(
+            fence(after, term),
+            sequence,
+            changed,
+            removed,
+            needed.newSecrets(held),
+            needed.endedSecrets(held),
+            needed.newConfigs(held),
+            needed.endedConfigs(held));
+    return change.isEmpty() ? Optional.empty() : Optional.of(change);
+  }
+
+  /**
+   * Whether the agent owns the task: it has a node, and keeps it in the set until it is deleted.
+   */
+  private static boolean isAssigned(Task task) {
+    return !task.state().isBefore(TaskState.ASSIGNED);
+  }
+
+  // What the agent reported itself is no news to it, nor that an ended task has lost its addresses.
+  private static boolean isNewsToAgent(Optional<Task> before, Task after) {
+    return before
+        .filter(AssignmentPlanner::isAssigned)
+        .filter(known -> known.desiredState() == after.desiredState())
+        .isEmpty();
+  }
+
+  private static AssignedTask assigned(ClusterState state, Task task) {
+    RetainedSpec spec =
+        state
+            .specWithDefaultsOf(task)
+            .orElseThrow(() -> new AssertionError("no spec retained for task " + task.id()));
+    String image = spec.taskTemplate().containerOrEmpty().imageOrEmpty();
+    return new AssignedTask(
+        task.withSpec(spec.taskTemplate()),
+        spec.serviceName(),
+        spec.serviceLabels(),
+        spec.endpoint().map(EndpointSpec::portsOrEmpty).orElse(List.of()),
+        login(state, task)
+            .map(data -> RegistryAccount.of(data).authFor(image))
+            .or(spec::registryAuth),
+        spec.policiesOrNone().run(),
+        guard(state, task));
+  }
+
+  /** Only a task that may still start needs it. */
+  private static Optional<DataGuard> guard(ClusterState state, Task task) {
+    return task.state().isBefore(TaskState.RUNNING)
+        ? new TaskData(state, task).guard()
+        : Optional.empty();
+  }
+
+  /** The content of the task's registry secret. A task that runs or is to stop pulls no more. */
+  private static Optional<Payload> login(ClusterState state, Task task) {
+    boolean mayPull =
+        task.state().isBefore(TaskState.RUNNING)
+            && task.desiredState().isBefore(TaskState.SHUTDOWN);
+    return mayPull && RegistrySecrets.areInUse(state)
+        ? state
+            .specOf(task)
+            .flatMap(spec -> RegistrySecrets.of(state, spec.taskTemplate()))
+            .flatMap(secret -> secret.spec().data())
+        : Optional.empty();
+  }
+
+  static ManagerMessage.NodeRemoved removed(ClusterState state, long term) {
+    return new ManagerMessage.NodeRemoved(Optional.of(fence(state, term)));
+  }
+
+  static Fence fence(ClusterState state, long term) {
+    Cluster cluster =
+        state.cluster().orElseThrow(() -> new AssertionError("assignments without a cluster"));
+    return new Fence(cluster.id(), cluster.bookkeeping().epoch(), term, state.appliedIndex());
+  }
+}

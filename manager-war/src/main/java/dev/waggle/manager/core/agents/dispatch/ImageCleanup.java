@@ -1,0 +1,159 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import dev.waggle.dispatch.ImageQuestion;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.NodeNames;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.node.RemovedImages;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.validation.ImageReference;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The leader's part in removing unused images. Confined to the control thread. */
+public final class ImageCleanup {
+  /** Every node asks each minute, so names are parsed only when the services have changed. */
+  private Table<ServiceId, Service> services = ClusterState.empty().services();
+
+  private Map<String, String> keys = Map.of();
+  private Set<String> named = Set.of();
+
+  ImageCleanup() {}
+
+  /** Which of the images no current or previous spec names, and no live task of the node. */
+  ManagerMessage.UnusedImages answer(
+      ClusterState state, long term, NodeId node, ImageQuestion question) {
+    Optional<Duration> after = after(state, node);
+    List<String> unused =
+        after.isEmpty() || question.images().isEmpty() ? List.of() : unused(state, node, question);
+    return new ManagerMessage.UnusedImages(
+        AssignmentPlanner.fence(state, term), question.number(), after, unused);
+  }
+
+  /** Empty while clean-up is off for the node. */
+  private static Optional<Duration> after(ClusterState state, NodeId node) {
+    Map<String, String> labels =
+        state.nodes().get(node).map(own -> own.spec().labelsOrEmpty()).orElse(Map.of());
+    return state
+        .cluster()
+        .map(Cluster::bookkeeping)
+        .filter(any -> state.nodes().contains(node) && Features.isEnabled(state, Feature.POLICIES))
+        // A backup does not know the newest specs, and the node may yet go back to their swarm.
+        .filter(kept -> kept.restoration().filter(Cluster.Restoration::holding).isEmpty())
+        .map(Cluster.Bookkeeping::settings)
+        .filter(
+            settings ->
+                labels.containsKey(Label.CLEANUP.key())
+                    ? Label.CLEANUP.is(labels, "auto")
+                    : settings.cleanup())
+        .map(Cluster.Settings::cleanupAfter);
+  }
+
+  private List<String> unused(ClusterState state, NodeId node, ImageQuestion question) {
+    follow(state.services());
+    // The node may not have heard of these yet.
+    Set<String> ofTasks =
+        state.tasksOn(node).stream()
+            .filter(task -> !task.state().isTerminal())
+            .flatMap(task -> state.specOf(task).stream())
+            .flatMap(spec -> spec.taskTemplate().containerOrEmpty().image().stream())
+            .map(this::key)
+            .collect(Collectors.toSet());
+    return question.images().stream()
+        .limit(ImageQuestion.MOST_IMAGES)
+        .filter(
+            image ->
+                image.keys().stream()
+                    .noneMatch(key -> named.contains(key) || ofTasks.contains(key)))
+        .map(ImageQuestion.Image::id)
+        .toList();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
+  private void follow(Table<ServiceId, Service> now) {
+    if (now != services) {
+      keys =
+          now.stream()
+              .flatMap(
+                  service ->
+                      Stream.concat(Stream.of(service.spec()), service.previousSpec().stream()))
+              .flatMap(spec -> spec.taskTemplateOrEmpty().containerOrEmpty().image().stream())
+              .distinct()
+              .collect(Collectors.toMap(image -> image, this::key));
+      named = Set.copyOf(keys.values());
+      services = now;
+    }
+  }
+
+  private String key(String image) {
+    String known = keys.get(image);
+    return known == null ? ImageReference.key(image) : known;
+  }
+
+  /** Whether {@link #store} would write. */
+  public static boolean isNews(ClusterState state, NodeId node, RemovedImages total) {
+    return total.count() > 0
+        && total.bytes() >= 0
+        && Features.isEnabled(state, Feature.POLICIES)
+        && state
+            .nodes()
+            .get(node)
+            .filter(own -> !own.bookkeeping().removedImages().equals(Optional.of(total)))
+            .isPresent();
+  }
+
+  /** Stores the node's total. The history shows the difference. */
+  public static Command<RemovedImages> store(NodeId id, RemovedImages total) {
+    return (draft, context) -> {
+      if (isNews(draft.state(), id, total)) {
+        Node node = draft.state().nodes().get(id).orElseThrow();
+        Node swept = node.withBookkeeping(node.bookkeeping().withRemovedImages(Optional.of(total)));
+        draft.byPolicy(Label.CLEANUP, () -> draft.put(swept));
+      }
+      return Verdict.accepted(total);
+    };
+  }
+
+  /** For {@code docker info}: one line for the nodes with clean-up, one for those without. */
+  public static List<String> warnings(ClusterState state, Map<NodeId, ShownStatus> shown) {
+    Map<String, List<Node>> byAdvice =
+        shown.entrySet().stream()
+            .filter(status -> status.getValue().message().contains(ImageQuestion.DISK_PRESSURE))
+            .flatMap(status -> state.nodes().get(status.getKey()).stream())
+            .collect(
+                Collectors.groupingBy(
+                    node ->
+                        after(state, node.id()).isPresent()
+                            ? "Clean-up removes only unused images that the swarm has pulled: see \"docker system df\" there"
+                            : "Free some space, or let the swarm remove unused images: \"docker node update --label-add "
+                                + Label.CLEANUP.key()
+                                + "=auto NODE\"",
+                    TreeMap::new,
+                    Collectors.toList()));
+    return byAdvice.entrySet().stream()
+        .map(
+            nodes ->
+                "WARNING: On %s %s. %s."
+                    .formatted(
+                        NodeNames.of(nodes.getValue()),
+                        ImageQuestion.DISK_PRESSURE,
+                        nodes.getKey()))
+        .toList();
+  }
+}

@@ -1,0 +1,453 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Node.ProbeTarget;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.Role;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Which nodes are gone: fast when a machine is off, patient when it only stumbles. Counts silence
+ * in cluster time; a machine whose kernel answers keeps its tasks until grace has passed.
+ *
+ * <ul>
+ *   <li>heard → late: three beats without a heartbeat; its kernel is asked
+ *   <li>late → Down: nothing answers for one heartbeat period, and the managers agree
+ *   <li>late → Down: the kernel answers, and grace is over without a heartbeat; ten times grace if
+ *       the agent said that it stops, or the node that it is starting
+ *   <li>late → Down: probes never told anything, and three heartbeat periods are over
+ *   <li>late → Down: a worker has not rejoined a restored swarm within ten times grace; probes do
+ *       not shorten that
+ *   <li>late → late: a manager says that it is locked, which begins its grace anew
+ *   <li>late → late: agents refuse the leader's expired certificate. Until ten times grace after
+ *       that, only a machine that is off is Down
+ *   <li>late → heard: a heartbeat
+ * </ul>
+ *
+ * The judge doubts itself first: after a pause of its own all clocks start again, and when more
+ * than half of the others fall silent at once it needs a second opinion. In a large swarm it does
+ * not blame a {@link LateCrowd}.
+ */
+final class NodeLiveness {
+  // How often a node is asked that has never answered, to learn whether probes mean anything.
+  private static final long LEARNING_EVERY = 15_000;
+  // Steps come by the thousand under load; nobody's silence is measured that finely.
+  private static final long JUDGED_EVERY = 50;
+  private static final int JUDGED_PER_MILLI = 4;
+  private static final long WHILE_LATE_EVERY = 250;
+
+  private final SortedMap<NodeId, Watch> watches = new TreeMap<>();
+  private final List<ProbeRequest> requests = new ArrayList<>();
+  private final SortedMap<NodeId, String> gone = new TreeMap<>();
+  private final SortedSet<NodeId> learned = new TreeSet<>();
+  private final SortedSet<NodeId> starting = new TreeSet<>();
+  private final Pace pace = new Pace();
+  private Optional<NodeId> me = Optional.empty();
+  private HeartbeatTimeouts timeouts = new HeartbeatTimeouts(5_000, 30_000);
+  private OptionalLong expectedMillis = OptionalLong.empty();
+  private Set<NodeId> unanswering = Set.of();
+  private long excusedUntilMillis = Long.MIN_VALUE;
+  private boolean doubted;
+  private boolean heardOfProbe;
+  private OptionalLong judgedMillis = OptionalLong.empty();
+  private long dueMillis = Long.MAX_VALUE;
+  private long judgements;
+
+  /** The nodes in which the last judgement found nothing amiss; empty if it did, or is outdated. */
+  private Optional<Table<NodeId, Node>> calm = Optional.empty();
+
+  /** Those that have never answered a probe. */
+  private final List<Watch> unproven = new ArrayList<>();
+
+  void clear() {
+    watches.clear();
+    pace.clear();
+    calm = Optional.empty();
+    requests.clear();
+    gone.clear();
+    learned.clear();
+    starting.clear();
+    expectedMillis = OptionalLong.empty();
+    doubted = false;
+    unanswering = Set.of();
+    judgedMillis = OptionalLong.empty();
+  }
+
+  /** A heartbeat, or a session that opened. */
+  void heard(NodeId node, long nowMillis) {
+    int known = watches.size();
+    watches.computeIfAbsent(node, id -> new Watch(nowMillis)).beat(nowMillis);
+    if (watches.size() > known) {
+      calm = Optional.empty();
+    }
+    gone.remove(node);
+    starting.remove(node);
+  }
+
+  void heardByLog(NodeId node, long atMillis) {
+    Optional.ofNullable(watches.get(node)).ifPresent(watch -> watch.raft(atMillis));
+  }
+
+  void probeResult(ProbeResult result) {
+    heardOfProbe = true;
+    if (result.leaderExpired()) {
+      // Once the CA is back, all nodes queue for it before they can open a session.
+      excusedUntilMillis =
+          Math.max(excusedUntilMillis, result.sentAtMillis() + timeouts.stoppedMillis());
+    }
+    calm = Optional.empty();
+    Optional.ofNullable(watches.get(result.node()))
+        .ifPresent(watch -> watch.result(result, me.filter(result.judge()::equals).isPresent()));
+  }
+
+  /** Whether nodes may be silent only because an external CA has let certificates expire. */
+  boolean awaitsCa(long nowMillis) {
+    return nowMillis < excusedUntilMillis;
+  }
+
+  /** Checks the clock; returns whether this process was paused since the last check. */
+  boolean tick(ClusterState state, NodeId leader, long nowMillis) {
+    if (!heardOfProbe
+        && judgedMillis.isPresent()
+        && nowMillis - judgedMillis.getAsLong() < JUDGED_EVERY) {
+      return false;
+    }
+    if (!pace.allows(nowMillis)) {
+      return false;
+    }
+    heardOfProbe = false;
+    long sinceJudged = nowMillis - judgedMillis.orElse(nowMillis);
+    judgedMillis = OptionalLong.of(nowMillis);
+    me = Optional.of(leader);
+    timeouts = HeartbeatTimeouts.of(state);
+    boolean late =
+        expectedMillis.isPresent()
+            && nowMillis - expectedMillis.getAsLong() > HeartbeatTimeouts.OWN_PAUSE;
+    expectedMillis = OptionalLong.of(nowMillis + timeouts.beat());
+    if (late) {
+      watches.values().forEach(watch -> watch.forgive(nowMillis));
+    }
+    if (!staysCalm(state, nowMillis)) {
+      judgements++;
+      watchAll(state, nowMillis);
+      if (isLarge()) {
+        LateCrowd.excuse(
+            lateWithoutReason(state, nowMillis), watches.size(), sinceJudged, timeouts);
+      }
+      judge(state, nowMillis);
+    }
+    long lateMillis = firstLateMillis(nowMillis);
+    boolean isWell = nowMillis < lateMillis && unanswering.isEmpty() && learned.isEmpty();
+    calm = Optional.of(state.nodes()).filter(any -> isWell);
+    long rest = Math.min(watches.size() / JUDGED_PER_MILLI, timeouts.beat() / 2);
+    pace.rest(watches.size(), rest, nowMillis);
+    dueMillis =
+        Math.max(
+            isWell ? lateMillis : nowMillis + WHILE_LATE_EVERY,
+            nowMillis + Math.max(JUDGED_EVERY, rest));
+    return late;
+  }
+
+  /** Whether a judgement would again find nothing. */
+  @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
+  private boolean staysCalm(ClusterState state, long nowMillis) {
+    return calm.filter(nodes -> nodes == state.nodes()).isPresent()
+        && nowMillis < firstLateMillis(nowMillis)
+        && unproven.stream().noneMatch(watch -> watch.isProbeDue(nowMillis, LEARNING_EVERY));
+  }
+
+  /** When the first node is late, if no more heartbeats come. */
+  private long firstLateMillis(long nowMillis) {
+    long oldest = nowMillis;
+    for (Watch watch : watches.values()) {
+      oldest = Math.min(oldest, watch.beatMillis());
+    }
+    return oldest + timeouts.late();
+  }
+
+  /** Whether no node is late, and exactly so many are not Down. */
+  boolean isCalmWith(int nodes) {
+    return calm.isPresent() && watches.size() == nodes;
+  }
+
+  /** How often all nodes were judged. */
+  long judgements() {
+    return judgements;
+  }
+
+  private void watchAll(ClusterState state, long nowMillis) {
+    watches.keySet().removeIf(id -> state.nodes().get(id).filter(NodeLiveness::isUp).isEmpty());
+    state.nodes().stream()
+        .filter(NodeLiveness::isUp)
+        .forEach(node -> watches.computeIfAbsent(node.id(), id -> new Watch(nowMillis)));
+    gone.keySet().retainAll(watches.keySet());
+    learned.clear();
+    starting.clear();
+  }
+
+  private static boolean isUp(Node node) {
+    return node.status().state() != NodeState.DOWN;
+  }
+
+  private List<Watch> lateWithoutReason(ClusterState state, long nowMillis) {
+    List<Watch> late = new ArrayList<>();
+    watches.forEach(
+        (id, watch) -> {
+          if (nowMillis - watch.beatMillis() >= timeouts.late()) {
+            state
+                .nodes()
+                .get(id)
+                .filter(node -> stoppedMillis(node).isEmpty() && !isOff(node, watch))
+                .ifPresent(node -> late.add(watch));
+          }
+        });
+    return late;
+  }
+
+  private void judge(ClusterState state, long nowMillis) {
+    ProbeQuorum quorum = ProbeQuorum.of(state, me.orElseThrow());
+    boolean suspicious = suspectsItself(quorum, nowMillis);
+    Set<NodeId> found = new HashSet<>();
+    unproven.clear();
+    for (Node node : state.nodes()) {
+      Watch watch = watches.get(node.id());
+      if (watch != null) {
+        ask(node, watch, nowMillis);
+        if (isOff(node, watch)) {
+          found.add(node.id());
+        }
+        boolean isLate = nowMillis - watch.beatMillis() >= timeouts.late();
+        if (isLate && !NodeStanding.isAwaited(node) && beginsToStart(node, watch)) {
+          starting.add(node.id());
+        } else if (isLate) {
+          verdict(node, watch, quorum, suspicious, nowMillis)
+              .ifPresent(reason -> gone.put(node.id(), reason));
+        }
+      }
+    }
+    unanswering = found;
+  }
+
+  /**
+   * Only the first word since its last session counts, or since it was last locked: a start that
+   * hangs, or fails again and again, must not keep the tasks for ever.
+   */
+  private boolean beginsToStart(Node node, Watch watch) {
+    long locked = watch.lockedMillis(node);
+    return watch.startingMillis(node) > Math.max(watch.beatMillis(), locked + timeouts.late())
+        && (!NodeStanding.isStarting(node) || locked > stoppedMillis(node).orElse(locked));
+  }
+
+  private static boolean isOff(Node node, Watch watch) {
+    return watch.isSilent() && probesTell(node, watch);
+  }
+
+  private static boolean probesTell(Node node, Watch watch) {
+    return watch.hasAnswered()
+        || node.bookkeeping().probe().filter(ProbeTarget::answers).isPresent();
+  }
+
+  private void ask(Node node, Watch watch, long nowMillis) {
+    Optional<ProbeTarget> target = node.bookkeeping().probe();
+    boolean late = nowMillis - watch.beatMillis() >= timeouts.late();
+    boolean unknown = target.filter(t -> !t.answers()).isPresent();
+    boolean learning = unknown && !watch.hasAnswered();
+    if (unknown && watch.hasAnswered()) {
+      learned.add(node.id());
+    }
+    if (learning) {
+      unproven.add(watch);
+    }
+    long every = late ? timeouts.beat() : LEARNING_EVERY;
+    // In a crowd an answer lasts as long as a heartbeat: more probes would keep the leader busy.
+    boolean hasJustAnswered =
+        watch.excusedMillis() > 0
+            && node.role() == Role.WORKER
+            && nowMillis - watch.signToMeMillis() < timeouts.late();
+    if (target.isPresent()
+        && (late || learning)
+        && !hasJustAnswered
+        && watch.isProbeDue(nowMillis, every)) {
+      watch.probed(nowMillis);
+      // Hundreds are late when the leader is busy. Only about a silent one it needs other opinions.
+      boolean alone =
+          isLarge()
+              && !watch.missedAnyProbe()
+              && nowMillis - watch.beatMillis() - watch.excusedMillis() < timeouts.hungMillis() / 2;
+      requests.add(new ProbeRequest(node.id(), target.get().address(), nowMillis, alone));
+    }
+  }
+
+  private Optional<String> verdict(
+      Node node, Watch watch, ProbeQuorum quorum, boolean suspicious, long nowMillis) {
+    // A firewall may drop the probes of a restored manager, whose address is new.
+    if (NodeStanding.isAwaited(node) && node.role() == Role.WORKER) {
+      long waited = nowMillis - stoppedMillis(node).orElse(nowMillis);
+      return waited >= timeouts.stoppedMillis()
+              && !awaitsCa(nowMillis)
+              && nowMillis - watch.beatMillis() >= timeouts.hungMillis()
+          ? Optional.of("the node has not rejoined within " + seconds(waited) + " of the restore")
+          : Optional.empty();
+    }
+    long silence = nowMillis - watch.signMillis();
+
+    // Probes that were not sent, or whose results are late, say nothing against the machine.
+    if (isOff(node, watch)
+        ? silence >= timeouts.blind()
+        : !probesTell(node, watch)
+            && !awaitsCa(nowMillis)
+            && silence >= patience(watch, timeouts.blind())) {
+      return Optional.of("heartbeat failure: no heartbeat for " + seconds(silence));
+    }
+    long unheard = nowMillis - Math.max(watch.beatMillis(), watch.lockedMillis(node));
+    if (!awaitsCa(nowMillis) && unheard >= patience(watch, timeouts.hungMillis())) {
+      OptionalLong stopped = stoppedMillis(node);
+      long away = nowMillis - stopped.orElse(nowMillis);
+      if (stopped.isEmpty()) {
+        return Optional.of(
+            "heartbeat failure: the machine is reachable, but Waggle on it has been silent for "
+                + seconds(unheard));
+      }
+      if (away >= timeouts.stoppedMillis()) {
+        String what = NodeStanding.isStarting(node) ? "began starting " : "was stopped ";
+        return Optional.of("the node " + what + seconds(away) + " ago and has not come back");
+      }
+    }
+    boolean agreed =
+        probesTell(node, watch)
+            && silence >= timeouts.silent()
+            && quorum.agrees(watch)
+            && (!suspicious || quorum.isSecondedBy(watch));
+    return agreed
+        ? Optional.of("heartbeat failure: the machine has not answered for " + seconds(silence))
+        : Optional.empty();
+  }
+
+  /** That limit, but in a large swarm at least the time that an agent takes to find the leader. */
+  private long patience(Watch watch, long limitMillis) {
+    return Math.max(limitMillis, settlingMillis()) + watch.excusedMillis();
+  }
+
+  long settlingMillis() {
+    return timeouts.settling(watches.size());
+  }
+
+  /** Nodes that are Down do not count. */
+  boolean isLarge() {
+    return watches.size() > Pace.FEW_NODES;
+  }
+
+  /**
+   * Since when its agent is silent by its own word, whoever led then; empty if it is not. It may be
+   * back since, and have found no leader: so a new one gives it grace, too.
+   */
+  private static OptionalLong stoppedMillis(Node node) {
+    return node.status().state() == NodeState.DISCONNECTED
+        ? node.bookkeeping().downSinceMillis()
+        : OptionalLong.empty();
+  }
+
+  private static String seconds(long millis) {
+    return millis / 1_000 + " s";
+  }
+
+  // More than half of the others, at least two, gone at once: rather the leader's own cable.
+  private boolean suspectsItself(ProbeQuorum quorum, long nowMillis) {
+    List<Watch> silent =
+        watches.entrySet().stream()
+            .filter(entry -> !entry.getKey().equals(quorum.me()))
+            .map(SortedMap.Entry::getValue)
+            .filter(watch -> nowMillis - watch.signToMeMillis() >= timeouts.late())
+            .toList();
+    long others = watches.keySet().stream().filter(id -> !id.equals(quorum.me())).count();
+    boolean suspicious = silent.size() >= 2 && silent.size() * 2L > others;
+    long reachedByOthers =
+        silent.stream()
+            .filter(watch -> watch.isInVain(quorum.me()))
+            .filter(watch -> nowMillis - watch.signMillis() < timeouts.late())
+            .count();
+    doubted = suspicious && reachedByOthers * 2 > others;
+    return suspicious && !quorum.isAlone();
+  }
+
+  /** Whether other managers reach the nodes that this one does not. */
+  boolean isCutOff() {
+    return doubted;
+  }
+
+  /** Nodes that are not Down yet, and whose kernel has stopped answering. */
+  Set<NodeId> unanswering() {
+    return unanswering;
+  }
+
+  /** Whether it is so at this instant: a heartbeat may have come since they were judged. */
+  boolean isSilent(NodeId node) {
+    Watch watch = watches.get(node);
+    return watch != null && watch.isSilent();
+  }
+
+  /** Nodes to be written as Down, with the reason. */
+  SortedMap<NodeId, String> gone() {
+    return gone;
+  }
+
+  /** Nodes to be written as starting. */
+  SortedSet<NodeId> starting() {
+    return starting;
+  }
+
+  /** Nodes whose kernel has answered for the first time. */
+  SortedSet<NodeId> learned() {
+    return learned;
+  }
+
+  /** Whether the node waits for its unlock key, by its own word. */
+  boolean isLocked(Node node, long nowMillis) {
+    Watch watch = watches.get(node.id());
+    return watch != null
+        && watch.lockedMillis(node) > Math.max(watch.beatMillis(), nowMillis - timeouts.late());
+  }
+
+  /** Whether its machine was probed and has never answered: a firewall is in the way. */
+  boolean ignoresProbes(Node node) {
+    Watch watch = watches.get(node.id());
+    return watch != null && watch.missedProbes() && !probesTell(node, watch);
+  }
+
+  /** Since when there was no heartbeat. */
+  OptionalLong silentSince(NodeId node) {
+    Watch watch = watches.get(node);
+    return watch == null ? OptionalLong.empty() : OptionalLong.of(watch.beatMillis());
+  }
+
+  HeartbeatTimeouts timeouts() {
+    return timeouts;
+  }
+
+  List<ProbeRequest> takeRequests() {
+    List<ProbeRequest> due = List.copyOf(requests);
+    requests.clear();
+    return due;
+  }
+
+  /** When to check again: when a node would be late, and every beat to notice an own pause. */
+  long nextTickMillis() {
+    return watches.isEmpty()
+        ? Long.MAX_VALUE
+        : Math.min(Math.min(dueMillis, pace.nextMillis()), expectedMillis.orElse(Long.MAX_VALUE));
+  }
+}

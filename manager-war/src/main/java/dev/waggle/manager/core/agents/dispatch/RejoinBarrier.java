@@ -1,0 +1,60 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import dev.waggle.dispatch.AgentMessage.Hello;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * The rule that the nodes of a restored swarm rejoin together. A node that rejoins stops the
+ * containers that are newer than the backup, and nothing replaces them before the last node is
+ * back. So each node leaves its containers alone until all are willing. Confined to the control
+ * thread.
+ */
+final class RejoinBarrier {
+  static final Rejection WAIT =
+      Rejection.unavailable(
+          "the swarm was restored, and waits for other nodes: docker info on the manager names them");
+
+  static final Rejection RIVAL =
+      Rejection.unavailable(
+          "this manager was restored from a backup of a swarm that still ran, and takes a node only after \"waggle rejoin\" on it. Upgrade a node of 0.2 or older first, or restore again");
+
+  private final Set<NodeId> willing = new HashSet<>();
+
+  /**
+   * Whether the node is kept out because the backup's swarm was seen to run. It would follow any
+   * epoch only because its managers are away, and one that was told to rejoin names this epoch. A
+   * node that was removed here must not hear of that either.
+   */
+  static boolean leavesToRival(ClusterState state, Hello hello) {
+    return hello.life().isEmpty()
+        && state
+            .cluster()
+            .flatMap(swarm -> swarm.bookkeeping().restoration())
+            .flatMap(Cluster.Restoration::rival)
+            .isPresent()
+        && state
+            .nodes()
+            .get(hello.nodeId())
+            .map(node -> NodeStanding.missesRestore(state, node))
+            .orElse(true);
+  }
+
+  /** The node would follow this epoch; returns whether it may. */
+  boolean admits(ClusterState state, Node node) {
+    if (!NodeStanding.isAwaited(node)) {
+      return true;
+    }
+    willing.add(node.id());
+    return state.nodes().stream()
+        .filter(NodeStanding::isAwaited)
+        .map(Node::id)
+        .allMatch(willing::contains);
+  }
+}

@@ -1,0 +1,360 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.dispatch.ImageQuestion;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.lean.TableBase;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
+import dev.waggle.manager.core.agents.nettable.Pace;
+import dev.waggle.manager.core.agents.nettable.TableFeeds;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The open assignment streams of one manager. Confined to the control thread. Between two sends it
+ * collects whom the applied entries concern, so that an entry costs nothing for all other nodes.
+ * What has to visit every stream is done in sweeps: after a change, at a {@link Pace}.
+ */
+public final class SessionFeeds {
+
+  /**
+   * So many nodes renew at a time in a root rotation: each costs the leader handshakes and writes.
+   */
+  private static final int RENEWING = 30;
+
+  private static final int SWEPT_PER_MILLI = 10;
+
+  /** No version reads its sequence, so all streams share one message. */
+  private static final ManagerMessage KEEP_ALIVE = new ManagerMessage.KeepAlive(0);
+
+  /** A leader that writes may stall, and then needs all of its agents' patience. */
+  private static final int IDLE_AFTER_SECONDS = 10;
+
+  /** A table of so many rows may take seconds to reach all nodes. */
+  private static final int LARGE_TABLE = 1_000;
+
+  private static final long LARGE_TABLE_MILLIS = 20_000;
+
+  private final Pace sweeps = new Pace();
+  private final ImageCleanup cleanup = new ImageCleanup();
+  private final Dispatcher dispatcher;
+  private final TableFeeds tables;
+  private final SortedMap<NodeId, Open> open = new TreeMap<>();
+  private final SortedSet<NodeId> concerned = new TreeSet<>();
+  private boolean nodesMayDiffer;
+  private boolean gathers;
+  private long term;
+  private boolean wantsSweep;
+  private long sweptRevision;
+  private long secondsWithoutEntry;
+
+  /** One session's stream, and what it has been told. */
+  private static final class Open {
+    private final SessionId session;
+    private final Stream stream;
+    private final AssignmentFeed feed;
+    private List<ManagerAddress> managers = List.of();
+    private List<NodeId> beside = List.of();
+    private Optional<Role> role = Optional.empty();
+    private Optional<String> trust = Optional.empty();
+    private long appliedTable;
+    private int idleEvery = 1;
+    private long imageQuestion;
+    private final VolumeFeed volumes = new VolumeFeed();
+
+    /** By the sequence before a large table, until when that holds up the later assignments. */
+    private final SortedMap<Long, Long> heldUp = new TreeMap<>();
+
+    Open(SessionId session, Stream stream, AssignmentFeed feed) {
+      this.session = session;
+      this.stream = stream;
+      this.feed = feed;
+    }
+  }
+
+  /** Without any stream yet. */
+  public SessionFeeds(Dispatcher dispatcher) {
+    this.dispatcher = dispatcher;
+    this.tables = new TableFeeds(dispatcher.reports(), dispatcher.impairments(), dispatcher);
+  }
+
+  /** Streams of another term are over. */
+  public void newTerm(long newTerm) {
+    closeAll();
+    term = newTerm;
+  }
+
+  /** This entry is in the next state that is sent. */
+  public void applied(Applied entry) {
+    tables.applied(entry);
+    secondsWithoutEntry = 0;
+    wantsSweep = true;
+    List<ClusterEvent> events = entry.events();
+    AssignmentPlanner.concerned(events, entry.state().hasRegistrySecrets()).stream()
+        .filter(open::containsKey)
+        .forEach(concerned::add);
+    if (events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.CLUSTER)) {
+      concerned.addAll(open.keySet()); // it may be in a new life
+      nodesMayDiffer = true; // or at another step of a root rotation
+    }
+    if (events.stream().anyMatch(AssignmentPlanner::concernsAll)) {
+      concerned.addAll(open.keySet());
+    }
+    VolumeFeed.concerned(entry).forEach(concerned::add);
+    nodesMayDiffer |= events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.NODE);
+  }
+
+  /** Anything may differ in the next state that is sent. */
+  public void restored() {
+    tables.restored();
+    concerned.addAll(open.keySet());
+    nodesMayDiffer = true;
+  }
+
+  /** Sends the complete set; a second stream of the session takes the place of the first. */
+  public void open(NodeId node, SessionId session, Stream stream, ClusterState state) {
+    close(node);
+    Open opened = new Open(session, stream, new AssignmentFeed(node, term));
+    open.put(node, opened);
+    tables.opened(node, dispatcher.takeHeldTable(node));
+    nodesMayDiffer = true;
+    concerned.add(node);
+    deliver(node, opened, opened.feed.first(state));
+  }
+
+  /** Sequence of the last message that should have reached the node; 0 without a stream. */
+  public long sequence(NodeId node, long nowMillis) {
+    Open found = open.get(node);
+    if (found == null) {
+      return 0;
+    }
+    found.heldUp.values().removeIf(untilMillis -> untilMillis <= nowMillis);
+    return found.heldUp.isEmpty() ? found.feed.sequence() : found.heldUp.firstKey();
+  }
+
+  /** Notes what a heartbeat says of the table, and of other nodes' containers. */
+  public void heard(NodeId node, Heartbeat beat) {
+    Open found = open.get(node);
+    if (found != null) {
+      long applied = beat.network().map(NetworkReport::applied).orElse(0L);
+      wantsSweep |= found.appliedTable != applied;
+      nodesMayDiffer |= !found.beside.equals(beat.beside());
+      found.appliedTable = applied;
+      found.beside = beat.beside();
+      found.idleEvery = beat.patience().map(SessionFeeds::idleEvery).orElse(1);
+    }
+  }
+
+  /** Seconds between keep-alives: two fifths of the agent's patience at most. */
+  private static int idleEvery(Duration patience) {
+    return patience.toSeconds() >= 8 ? 3 : patience.toSeconds() >= 5 ? 2 : 1;
+  }
+
+  /** Answers each question once on a stream; returns whether this one was new. */
+  public boolean answer(NodeId node, ImageQuestion question, ClusterState state) {
+    Open found = open.get(node);
+    if (found == null
+        || !dispatcher.isCurrent(node, found.session)
+        || question.number() <= found.imageQuestion) {
+      return false;
+    }
+    found.imageQuestion = question.number();
+    deliver(node, found, cleanup.answer(state, term, node, question));
+    return true;
+  }
+
+  /**
+   * Tells each session what is new in the state.
+   *
+   * @param moreFollows whether further entries of the same round are being written. A large swarm
+   *     then waits for them, until the table's longest rest is over: each entry would cost a
+   *     message to every node, and hold up the next entry
+   */
+  public void send(ClusterState state, boolean moreFollows, long nowMillis) {
+    boolean hasSessionNews = sweptRevision != dispatcher.revision();
+    wantsSweep |= hasSessionNews || nodesMayDiffer || tables.nextMillis() < Long.MAX_VALUE;
+    boolean isSweepDue = wantsSweep && sweeps.allows(nowMillis);
+    gathers = moreFollows && open.size() > Pace.FEW_NODES && nowMillis < tables.latestStepMillis();
+    if (isSweepDue && hasSessionNews) {
+      sweptRevision = dispatcher.revision();
+      endStreamsWithoutSession();
+    }
+    if (!gathers) {
+      assignments(state);
+    }
+    if (isSweepDue) {
+      if (!gathers) {
+        sweep(state, nowMillis);
+      }
+
+      sweeps.rest(open.size(), open.size() / SWEPT_PER_MILLI, nowMillis);
+    }
+  }
+
+  private void assignments(ClusterState state) {
+    for (NodeId node : concerned) {
+      Optional.ofNullable(open.get(node))
+          .filter(stream -> dispatcher.isCurrent(node, stream.session))
+          .ifPresent(stream -> news(node, stream, state));
+    }
+    concerned.clear();
+  }
+
+  private void sweep(ClusterState state, long nowMillis) {
+    wantsSweep = false;
+    if (nodesMayDiffer) {
+      nodesMayDiffer = false;
+      managers(AssignmentPlanner.managers(state));
+      gone(state);
+      state.cluster().ifPresent(cluster -> renewals(state, cluster.bookkeeping().trust()));
+    }
+    if (!open.isEmpty()) {
+      networks(state, nowMillis);
+    }
+  }
+
+  private void networks(ClusterState state, long nowMillis) {
+    for (TableFeeds.Delivery news :
+        tables.news(state, AssignmentPlanner.fence(state, term), nowMillis)) {
+      for (NodeId node : news.nodes()) {
+        Open stream = open.get(node);
+        if (stream != null) {
+          if (news.rows() >= LARGE_TABLE) {
+            stream.heldUp.put(stream.feed.sequence(), nowMillis + LARGE_TABLE_MILLIS);
+          }
+          deliver(node, stream, news.message(), news.base());
+        }
+      }
+    }
+  }
+
+  private void endStreamsWithoutSession() {
+    List<NodeId> over =
+        open.entrySet().stream()
+            .filter(entry -> !dispatcher.isCurrent(entry.getKey(), entry.getValue().session))
+            .map(SortedMap.Entry::getKey)
+            .toList();
+    over.forEach(this::close);
+  }
+
+  private void news(NodeId node, Open stream, ClusterState state) {
+    stream.feed.next(state).ifPresent(message -> deliver(node, stream, message));
+    Optional<Role> role = state.nodes().get(node).map(Node::role);
+    if (role.isPresent() && !role.equals(stream.role)) {
+      stream.role = role;
+      deliver(node, stream, new ManagerMessage.RoleAssigned(role.get(), stream.trust));
+    }
+    state
+        .nodes()
+        .get(node)
+        .flatMap(found -> stream.volumes.next(state, found, term))
+        .ifPresent(orders -> deliver(node, stream, orders));
+  }
+
+  /** Tells the first nodes that have reported other credentials to fetch those with this mark. */
+  private void renewals(ClusterState state, String trust) {
+    Optional<String> wanted = Optional.of(trust);
+    List<Node> due =
+        state.nodes().stream()
+            .filter(
+                node -> node.bookkeeping().trust().filter(held -> !held.equals(trust)).isPresent())
+            .filter(node -> open.containsKey(node.id()))
+            .limit(RENEWING)
+            .toList();
+    for (Node node : due) {
+      Open stream = open.get(node.id());
+      if (stream != null && !stream.trust.equals(wanted)) {
+        stream.trust = wanted;
+        deliver(node.id(), stream, new ManagerMessage.RoleAssigned(node.role(), wanted));
+      }
+    }
+  }
+
+  /** An agent that does not know the managers of today finds none when this one is gone. */
+  private void managers(List<ManagerAddress> now) {
+    new TreeMap<>(open)
+        .forEach(
+            (node, stream) -> {
+              if (!stream.managers.equals(now)) {
+                stream.managers = now;
+                deliver(node, stream, new ManagerMessage.ManagersChanged(now));
+              }
+            });
+  }
+
+  private void gone(ClusterState state) {
+    new TreeMap<>(open)
+        .forEach(
+            (node, stream) ->
+                stream
+                    .feed
+                    .gone(state, stream.beside)
+                    .ifPresent(message -> deliver(node, stream, message)));
+  }
+
+  /**
+   * Shows all agents at once that their leader works; called each second. It must come from the
+   * control thread: an agent that hears it follows no later epoch.
+   */
+  public void keepAlive() {
+    secondsWithoutEntry++;
+    wantsSweep = true; // which notes that the nodes still have the newest table
+    new TreeMap<>(open)
+        .forEach(
+            (node, stream) -> {
+              int every = secondsWithoutEntry > IDLE_AFTER_SECONDS ? stream.idleEvery : 1;
+              stream.stream.speaksEvery(every);
+              if (secondsWithoutEntry % every == 0 && dispatcher.isCurrent(node, stream.session)) {
+                deliver(node, stream, KEEP_ALIVE);
+              }
+            });
+  }
+
+  /** When to {@link #send} at the latest; {@link Long#MAX_VALUE} if nothing was put off. */
+  public long nextMillis() {
+    long owed = sweeps.nextMillis();
+    long news = gathers ? tables.latestStepMillis() : tables.nextMillis();
+    return owed < Long.MAX_VALUE ? owed : news;
+  }
+
+  private void deliver(NodeId node, Open stream, ManagerMessage message) {
+    deliver(node, stream, message, TableBase.NONE);
+  }
+
+  private void deliver(NodeId node, Open stream, ManagerMessage message, TableBase base) {
+    if (!stream.stream.offer(message, base)) {
+      close(node);
+      dispatcher.closed(node, stream.session);
+    }
+  }
+
+  private void close(NodeId node) {
+    tables.closed(node);
+    Optional.ofNullable(open.remove(node)).ifPresent(closed -> closed.stream.close());
+  }
+
+  /** Ends all streams. */
+  public void closeAll() {
+    open.values().forEach(stream -> stream.stream.close());
+    open.keySet().forEach(tables::closed);
+    open.clear();
+    sweeps.clear();
+    gathers = false;
+    concerned.clear();
+  }
+}

@@ -1,0 +1,255 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import dev.waggle.dispatch.AgentMessage.Heartbeat;
+import dev.waggle.dispatch.Brief;
+import dev.waggle.dispatch.SessionId;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Who has a session with this leader in this term. Soft; touched by the control thread only. */
+final class Sessions {
+  private static final int BEATS_BEHIND = 3;
+
+  /** The first message holds all tasks, secrets and configs: over a slow line it takes a while. */
+  private static final int BEATS_BEFORE_THE_FIRST = 20;
+
+  /**
+   * An agent that reports on networks also beats after each table: so close, beats count as one.
+   */
+  private static final long ONE_BEAT_MILLIS = 900;
+
+  /** As a sequence: the first beat shows no progress. */
+  private static final long NO_BEAT_YET = Long.MAX_VALUE;
+
+  /** A new epoch is above all that agents report, so a made-up one must leave room. */
+  private static final long HIGHEST_EPOCH = 1L << 40;
+
+  /** In the order in which they were last heard. */
+  private final Map<NodeId, Session> byNode = new LinkedHashMap<>();
+
+  private final SortedMap<NodeId, Long> claimed = new TreeMap<>();
+  private long highestEpoch;
+  private long revision;
+
+  private record Session(
+      SessionId id,
+      String processId,
+      long heardMillis,
+      long sequence,
+      int behind,
+      long behindMillis,
+      Optional<String> notReady,
+      Optional<String> remark,
+      List<NodeId> beside,
+      Optional<NetworkReport> network) {
+    Session heard(long nowMillis) {
+      return new Session(
+          id,
+          processId,
+          nowMillis,
+          sequence,
+          behind,
+          behindMillis,
+          notReady,
+          remark,
+          beside,
+          network);
+    }
+
+    Session heard(long nowMillis, int behind, Optional<String> notReady, Heartbeat beat) {
+      return new Session(
+          id,
+          processId,
+          Math.max(heardMillis, nowMillis),
+          beat.sequence(),
+          behind,
+          behind == this.behind ? behindMillis : nowMillis,
+          notReady,
+          beat.remark().map(Brief::text),
+          beat.beside(),
+          beat.network());
+    }
+
+    /** Whether both say the same, apart from how far the node has followed its stream. */
+    boolean saysSameAs(Session other) {
+      return notReady.equals(other.notReady)
+          && remark.equals(other.remark)
+          && beside.equals(other.beside)
+          && (network.equals(other.network) || withoutProgress().equals(other.withoutProgress()));
+    }
+
+    private Optional<NetworkReport> withoutProgress() {
+      return network.map(report -> report.withApplied(0));
+    }
+  }
+
+  /** Grows when a session begins or ends, or its node says something new of itself. */
+  long revision() {
+    return revision;
+  }
+
+  int size() {
+    return byNode.size();
+  }
+
+  void clear() {
+    revision++;
+    byNode.clear();
+    claimed.clear();
+  }
+
+  /** Whether another process of the node was heard in a session since then: its disk was cloned. */
+  boolean isHeldByAnother(NodeId node, String processId, long sinceMillis) {
+    return held(node)
+        .filter(session -> !session.processId().equals(processId))
+        .filter(session -> session.heardMillis() > sinceMillis)
+        .isPresent();
+  }
+
+  void claimed(NodeId node, long nowMillis) {
+    claimed.put(node, nowMillis);
+    revision++;
+  }
+
+  void forgetRemoved(ClusterState state) {
+    claimed.keySet().removeIf(id -> !state.nodes().contains(id));
+  }
+
+  Optional<Long> claimedAt(NodeId node) {
+    return Optional.ofNullable(claimed.get(node));
+  }
+
+  void open(NodeId node, SessionId id, String processId, long nowMillis) {
+    revision++;
+    byNode.remove(node);
+    byNode.put(
+        node,
+        new Session(
+            id,
+            processId,
+            nowMillis,
+            NO_BEAT_YET,
+            0,
+            nowMillis,
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            Optional.empty()));
+  }
+
+  boolean isCurrent(NodeId node, SessionId id) {
+    return held(node).filter(session -> session.id().equals(id)).isPresent();
+  }
+
+  /**
+   * Takes a heartbeat of the current session.
+   *
+   * @param sent sequence of the last assignment message that was sent in the session
+   * @return whether the session goes on: an agent that takes nothing new for three beats opens a
+   *     new one, unless it refuses what it is sent, or still reads the first message
+   */
+  boolean beat(NodeId node, Heartbeat beat, long sent, long nowMillis) {
+    Session session = held(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
+    beat.refused()
+        .filter(held -> held.epoch() <= HIGHEST_EPOCH)
+        .ifPresent(held -> highestEpoch = Math.max(highestEpoch, held.epoch()));
+    // While a large service starts, some message is on its way at every beat.
+    boolean isBehind =
+        beat.sequence() < sent && beat.sequence() <= session.sequence() && beat.refused().isEmpty();
+    boolean counts =
+        beat.network().isEmpty() || nowMillis - session.behindMillis() >= ONE_BEAT_MILLIS;
+    int behind = isBehind ? session.behind() + (counts ? 1 : 0) : 0;
+    Optional<String> reason =
+        beat.refused().map(Sessions::ahead).or(() -> beat.notReady().map(Brief::text));
+    byNode.remove(node);
+    if (behind >= (beat.sequence() == 0 ? BEATS_BEFORE_THE_FIRST : BEATS_BEHIND)) {
+      revision++;
+      return false;
+    }
+    Session heard = session.heard(nowMillis, behind, reason, beat);
+    byNode.put(node, heard);
+    if (!heard.saysSameAs(session)) {
+      revision++;
+    }
+    return true;
+  }
+
+  private static String ahead(Object fence) {
+    return "the agent has seen a newer state of the swarm (" + fence + ") than this manager has";
+  }
+
+  /** Of those that agents hold and this swarm has not come to; 0 if there was none. */
+  long highestEpoch() {
+    return highestEpoch;
+  }
+
+  void close(NodeId node, SessionId id) {
+    if (isCurrent(node, id)) {
+      close(node);
+    }
+  }
+
+  void close(NodeId node) {
+    if (byNode.remove(node) != null) {
+      revision++;
+    }
+  }
+
+  /** Ends the sessions that were not heard of since {@code sinceMillis}. */
+  void expire(long sinceMillis) {
+    Iterator<Session> oldest = byNode.values().iterator();
+    while (oldest.hasNext() && oldest.next().heardMillis() <= sinceMillis) {
+      oldest.remove();
+      revision++;
+    }
+  }
+
+  /** After a pause of this process nobody is blamed for what it did not hear. */
+  void forgive(long nowMillis) {
+    byNode.replaceAll((node, session) -> session.heard(nowMillis));
+  }
+
+  boolean has(NodeId node) {
+    return byNode.containsKey(node);
+  }
+
+  /** Why the node says that it can take no task. */
+  Optional<String> notReady(NodeId node) {
+    return held(node).flatMap(Session::notReady);
+  }
+
+  /** What the node says of itself though it can take tasks. */
+  Optional<String> remark(NodeId node) {
+    return held(node).flatMap(Session::remark);
+  }
+
+  /** Other nodes of which the node's engine has containers. */
+  List<NodeId> beside(NodeId node) {
+    return held(node).map(Session::beside).orElse(List.of());
+  }
+
+  /** When the next session would end. */
+  long nextExpiry(long lateMillis) {
+    return byNode.isEmpty()
+        ? Long.MAX_VALUE
+        : byNode.values().iterator().next().heardMillis() + lateMillis;
+  }
+
+  Map<NodeId, SessionId> open() {
+    SortedMap<NodeId, SessionId> ids = new TreeMap<>();
+    byNode.forEach((node, session) -> ids.put(node, session.id()));
+    return ids;
+  }
+
+  private Optional<Session> held(NodeId node) {
+    return Optional.ofNullable(byNode.get(node));
+  }
+}

@@ -1,0 +1,42 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import dev.waggle.manager.core.agents.nettable.NetworkRemarks;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.node.NodeStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** A node's status as the leader shows it, without writing it. */
+public record ShownStatus(NodeState state, String message) {
+  /** False if it only repeats what the operator has chosen. */
+  public boolean isTrouble() {
+    return state != NodeState.READY || !message.equals(NetworkRemarks.LOCAL_MODE);
+  }
+
+  /** The written status with this in front of it. */
+  public NodeStatus over(NodeStatus written) {
+    return written.withState(state).withMessage(message);
+  }
+
+  /** Whose containers are on a node's engine and nobody looks after: perhaps its former self's. */
+  static Optional<ShownStatus> beside(ClusterState state, List<NodeId> others) {
+    List<Node> down =
+        others.stream()
+            .flatMap(id -> state.nodes().get(id).stream())
+            .filter(other -> other.status().state() == NodeState.DOWN)
+            .toList();
+    String names = down.stream().map(n -> n.id().value()).collect(Collectors.joining(", "));
+    return down.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ShownStatus(
+                NodeState.READY,
+                "its Docker Engine still has containers of a node that is down ("
+                    + names
+                    + "); remove that node to remove them"));
+  }
+}

@@ -1,0 +1,55 @@
+package dev.waggle.manager.core.agents.logs;
+
+import dev.waggle.model.id.TaskId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The followed tasks that their node could not read, and when each is asked for again: ever less
+ * often, since some log drivers can never be read.
+ */
+final class FailedReads {
+  private static final long LEAST_PAUSE_MILLIS = 1_000;
+  private static final long MOST_PAUSE_MILLIS = 60_000;
+
+  private final Map<TaskId, Long> failingSince = new HashMap<>();
+  private final Map<TaskId, Long> dueAt = new LinkedHashMap<>();
+
+  /** Notes a failure; false if the task has had one since its last line. */
+  boolean add(TaskId task, long nowMillis) {
+    Long since = failingSince.putIfAbsent(task, nowMillis);
+    long pause = since == null ? 0 : Math.min(nowMillis - since, MOST_PAUSE_MILLIS);
+    dueAt.put(task, nowMillis + Math.max(LEAST_PAUSE_MILLIS, pause));
+    return since == null;
+  }
+
+  /** The task has given a line, or is not wanted any more. */
+  void forget(TaskId task) {
+    failingSince.remove(task);
+    dueAt.remove(task);
+  }
+
+  /** Those that the node is not reading now. */
+  Set<TaskId> waiting() {
+    return Set.copyOf(dueAt.keySet());
+  }
+
+  /** All are being asked for, by a new call. */
+  void endPauses() {
+    dueAt.clear();
+  }
+
+  /** Those whose pause is over; they wait no more. */
+  List<TaskId> takeDue(long nowMillis) {
+    List<TaskId> due =
+        dueAt.entrySet().stream()
+            .filter(it -> it.getValue() <= nowMillis)
+            .map(Map.Entry::getKey)
+            .toList();
+    due.forEach(dueAt::remove);
+    return due;
+  }
+}

@@ -1,0 +1,72 @@
+package dev.waggle.manager.core.agents.logs;
+
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Printable;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Lines as Docker's clients read them: frame header, time, details, text.
+ *
+ * @param idsOnly whether the details leave out what the log driver adds, which are values of the
+ *     environment and of labels
+ */
+record LogForm(LogOrder order, boolean idsOnly) {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z' ", Locale.ROOT)
+          .withZone(ZoneOffset.UTC);
+  private static final Pattern DETAIL = Pattern.compile("[\\w.~%+-]+=[\\w.~%+-]*");
+  private static final int HEADER_BYTES = 8;
+
+  /** The beginning of a line; its rest follows as it is. */
+  ByteBuffer line(String node, LogPiece first) {
+    String before =
+        (order.timestamps() ? TIME.format(Instant.EPOCH.plusNanos(first.nanos())) : "")
+            + (order.details() ? details(node, first) : "");
+    int length = before.length() + first.text().remaining();
+    ByteBuffer line = ByteBuffer.allocate(HEADER_BYTES + length);
+    if (!order.terminal()) {
+      line.putInt((first.kind() == LogPiece.Kind.STDOUT ? 1 : 2) << 24)
+          .putInt(length + first.rest());
+    }
+    return line.put(before.getBytes(StandardCharsets.US_ASCII))
+        .put(first.text().duplicate())
+        .flip();
+  }
+
+  /** As a line of the task: the docker command ends at an error frame, or at a line of no task. */
+  ByteBuffer warning(String node, TaskId task, long nanos, String words) {
+    String text = "warning: " + Printable.line(words) + (order.terminal() ? "\r\n" : "\n");
+    return line(
+        node,
+        new LogPiece(
+            LogPiece.Kind.STDERR, task, nanos, 0, "", StandardCharsets.UTF_8.encode(text)));
+  }
+
+  private String details(String node, LogPiece piece) {
+    SortedMap<String, String> all = new TreeMap<>();
+    for (String detail : piece.details().split(",", -1)) {
+      if (!idsOnly && DETAIL.matcher(detail).matches()) {
+        int equals = detail.indexOf('=');
+        all.put(detail.substring(0, equals), detail.substring(equals + 1));
+      }
+    }
+    // Encoded in another way, one of the next three keys would name another task to the client.
+    all.keySet().removeIf(key -> key.matches("(?i).*%(2e|6[1-9a-f]|7[0-9a]).*"));
+    all.put("com.docker.swarm.node.id", node);
+    all.put("com.docker.swarm.service.id", order.service().value());
+    all.put("com.docker.swarm.task.id", piece.task().value());
+    StringJoiner joined = new StringJoiner(",", "", " ");
+    all.forEach((key, value) -> joined.add(key + "=" + value));
+    return joined.toString();
+  }
+}

@@ -1,0 +1,286 @@
+package dev.waggle.manager.core.agents.logs;
+
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.dispatch.logs.LogSelection;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.task.TaskState;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+
+/**
+ * One client's answer to a request for logs. It reads from the nodes only while the client takes
+ * what it is given. A follower gets lines as they come. Any other client gets them in the order of
+ * time: each node sorts its own, and the next line of each node waits here. Belongs to one thread.
+ */
+public final class LogMerge {
+  /** So long a manager may need to apply what the leader has seen; then it shows what it knows. */
+  private static final long CATCH_UP_MILLIS = 5_000;
+
+  /** A service with many tasks is looked through less often. */
+  private static final int TASKS_PER_MILLI = 5;
+
+  /** Where the answer goes. */
+  public interface Output {
+    boolean hasRoom();
+
+    void write(ByteBuffer bytes);
+  }
+
+  /** The next line of a node. */
+  private record Head(NodeLogs node, LogPiece line) {}
+
+  private final LogOrder order;
+  private final LogForm form;
+  private final Calls calls;
+  private final Output out;
+  private final Runnable news;
+  private final long beganNanos;
+
+  /** In the order of their turns. One that is in the middle of a line stays the first. */
+  private final Deque<NodeLogs> nodes = new ArrayDeque<>();
+
+  /** Their nodes are not among {@link #nodes}, and nothing more is read from them. */
+  private final Queue<Head> heads =
+      new PriorityQueue<>(
+          Comparator.comparingLong((Head head) -> head.line().nanos())
+              .thenComparing(head -> head.node().id().value()));
+
+  private final Set<TaskId> asked = new HashSet<>();
+  private final Set<NodeId> missed = new HashSet<>();
+  private final Deque<ByteBuffer> warnings = new ArrayDeque<>();
+  private long checkedAt = -1;
+  private long nextCheckMillis;
+  private long nowMillis;
+  private int padding;
+
+  /**
+   * @param news asks for a {@link #turn} soon
+   */
+  public LogMerge(
+      LogOrder order, boolean idsOnly, Calls calls, Output out, Runnable news, Instant began) {
+    this.order = order;
+    this.form = new LogForm(order, idsOnly);
+    this.calls = calls;
+    this.out = out;
+    this.news = news;
+    this.beganNanos = Duration.between(Instant.EPOCH, began).toNanos();
+  }
+
+  /**
+   * Does what can be done now. To be called on news, when there is room again, and some times a
+   * second.
+   *
+   * @param millis since it began
+   * @return whether the answer is complete
+   */
+  public boolean turn(ClusterState state, long millis) {
+    nowMillis = millis;
+    if (state.appliedIndex() < order.index() && millis < CATCH_UP_MILLIS) {
+      return false;
+    }
+    boolean changed = order.selection().follow() && state.appliedIndex() != checkedAt;
+    if (checkedAt < 0 || (changed && millis >= nextCheckMillis && out.hasRoom())) {
+      check(state);
+    }
+    serveAll(state);
+    while (nodes.isEmpty() && !heads.isEmpty() && writeOwn()) {
+      Head oldest = heads.remove();
+      out.write(form.line(oldest.node().id().value(), oldest.line()));
+      nodes.add(oldest.node());
+      serveAll(state);
+    }
+    if (!writeOwn()) {
+      nodes.forEach(NodeLogs::excuse);
+      return false;
+    }
+    return hasNoMoreLines() && !(order.selection().follow() && order.existsIn(state));
+  }
+
+  private boolean hasNoMoreLines() {
+    return nodes.isEmpty() && heads.isEmpty();
+  }
+
+  private void serveAll(ClusterState state) {
+    for (int left = nodes.size(); left > 0 && writeOwn(); left--) {
+      NodeLogs node = nodes.getFirst();
+      Optional<LogPiece> held = serve(node, state);
+      if (held.isEmpty() && node.owed() > 0) {
+        nodes.stream().skip(1).forEach(NodeLogs::excuse);
+        break;
+      }
+      nodes.removeFirst();
+      if (held.isPresent()) {
+        heads.add(new Head(node, held.get()));
+      } else if (node.tasks().isEmpty()) {
+        node.hangUp();
+      } else {
+        nodes.addLast(node);
+      }
+    }
+  }
+
+  /** The client has left. */
+  public void close() {
+    nodes.forEach(NodeLogs::hangUp);
+    nodes.clear();
+    heads.forEach(head -> head.node().hangUp());
+    heads.clear();
+  }
+
+  private void check(ClusterState state) {
+    boolean first = checkedAt < 0;
+    // A node that cannot open all logs at once begins with those that it is asked for first.
+    List<Task> tasks =
+        order.tasksIn(state).stream().sorted(Comparator.comparing(Task::createdAt)).toList();
+    checkedAt = state.appliedIndex();
+    nextCheckMillis = nowMillis + tasks.size() / TASKS_PER_MILLI;
+    asked.removeIf(task -> !state.tasks().contains(task));
+    missed.removeIf(node -> !state.nodes().contains(node));
+    // Of a task that starts later all lines are new, however late it is seen.
+    LogSelection selection = first ? order.selection() : order.selection().allSince(0);
+    for (Task task : tasks) {
+      if (mayHaveOutput(task) && asked.add(task.id())) {
+        logsOf(task.nodeId().orElseThrow())
+            .want(task.id(), task.state().isTerminal() ? selection.withoutFollow() : selection);
+      }
+    }
+    if (first) {
+      warnOfUnplaced(tasks);
+    }
+  }
+
+  private static boolean mayHaveOutput(Task task) {
+    return task.nodeId().isPresent()
+        && task.state().isAfter(TaskState.READY)
+        && task.state() != TaskState.REJECTED;
+  }
+
+  private void warnOfUnplaced(List<Task> tasks) {
+    List<Task> unplaced =
+        tasks.stream()
+            .filter(
+                task -> task.nodeId().isEmpty() && task.desiredState().isBefore(TaskState.SHUTDOWN))
+            .toList();
+    if (!unplaced.isEmpty()) {
+      String who = unplaced.size() == 1 ? "this task has" : unplaced.size() + " tasks have";
+      warn("", unplaced.get(0).id(), who + " no node yet: docker service ps says why");
+    }
+  }
+
+  private NodeLogs logsOf(NodeId id) {
+    for (NodeLogs node : nodes) {
+      if (node.id().equals(id)) {
+        return node;
+      }
+    }
+    nodes.addLast(new NodeLogs(id, !order.selection().follow(), news));
+    return nodes.getLast();
+  }
+
+  /** Returns a line that must wait for the older ones of other nodes. */
+  private Optional<LogPiece> serve(NodeLogs node, ClusterState state) {
+    Optional<Node> known = state.nodes().get(node.id());
+    boolean down = known.filter(it -> it.status().state() != NodeState.DOWN).isEmpty();
+    if (!down) {
+      node.call(calls, nowMillis, beganNanos);
+    }
+    node.askAgain(state.tasks()::contains, nowMillis);
+    while (writeOwn() && !node.tasks().isEmpty()) {
+      Optional<LogPiece> piece = node.next(nowMillis);
+      if (piece.isEmpty()) {
+        (down
+                ? Optional.of(known.isPresent() ? "is down" : "was removed")
+                : node.fault(calls, nowMillis))
+            .ifPresent(why -> miss(node, state, why));
+        break;
+      }
+      if (!order.selection().follow() && piece.get().beginsLine()) {
+        return piece;
+      }
+      pass(node, piece.get());
+      if (piece.get().kind() == LogPiece.Kind.MORE && node.owed() == 0) {
+        news.run(); // the others have waited for this line: they come first
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void pass(NodeLogs node, LogPiece piece) {
+    missed.remove(node.id());
+    switch (piece.kind()) {
+      case STDOUT, STDERR -> out.write(form.line(node.id().value(), piece));
+      case MORE -> out.write(piece.text());
+      case END -> {
+        if (piece.text().hasRemaining()) {
+          warn(
+              node.id().value(),
+              piece.task(),
+              "incomplete logs: " + StandardCharsets.UTF_8.decode(piece.text()));
+        }
+      }
+      case ALIVE -> {}
+    }
+  }
+
+  private void miss(NodeLogs node, ClusterState state, String why) {
+    padding = order.terminal() ? Math.min(1, node.owed()) : node.owed();
+    node.giveUp(nowMillis);
+    node.tasks().removeIf(task -> !state.tasks().contains(task));
+    Optional<Node> known = state.nodes().get(node.id());
+    if (!node.tasks().isEmpty() && missed.add(node.id())) {
+      String name = known.map(Node::hostname).filter(it -> !it.isEmpty()).orElse(node.id().value());
+      warn(
+          node.id().value(),
+          node.tasks().iterator().next(),
+          "incomplete logs: node " + name + " " + why);
+    }
+    if (!order.selection().follow() || known.isEmpty() || !order.existsIn(state)) {
+      node.tasks().clear();
+    }
+  }
+
+  private void warn(String node, TaskId task, String words) {
+    if (order.selection().stderr()) {
+      warnings.add(form.warning(node, task, beganNanos + nowMillis * 1_000_000, words));
+    }
+  }
+
+  /**
+   * Fills the frame of a line that broke off, whose length the client was told, then warns. Among
+   * sorted lines warnings come last, which is where their time is.
+   *
+   * @return whether that is done and there is room for more
+   */
+  private boolean writeOwn() {
+    while (out.hasRoom()) {
+      if (padding > 0) {
+        int now = Math.min(padding, LogPiece.TEXT_BYTES);
+        padding -= now;
+        out.write(
+            StandardCharsets.US_ASCII.encode(" ".repeat(now - 1) + (padding == 0 ? "\n" : " ")));
+      } else if (warnings.isEmpty() || !(order.selection().follow() || hasNoMoreLines())) {
+        return true;
+      } else {
+        out.write(warnings.removeFirst());
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,224 @@
+package dev.waggle.manager.core.agents.logs;
+
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.dispatch.logs.LogQuestion;
+import dev.waggle.dispatch.logs.LogSelection;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The logs that one reader still wants from one node, and the call that delivers them. */
+final class NodeLogs implements Calls.Hearer {
+  /** An agent speaks every second. Only time in which the reader waits for it counts. */
+  static final long SILENCE_MILLIS = 5_000;
+
+  /** So often an agent tries to reach a manager that was away. */
+  static final long REDIAL_MILLIS = 1_000;
+
+  private final NodeId id;
+  private final boolean sorted;
+  private final Runnable news;
+
+  /**
+   * What is to be asked of each task that has not ended, also when the call has to be made anew.
+   */
+  private final Map<TaskId, LogSelection> wanted = new LinkedHashMap<>();
+
+  private final FailedReads failed = new FailedReads();
+
+  private Optional<Calls.Call> call = Optional.empty();
+  private ByteBuffer unread = ByteBuffer.allocate(0);
+  private OptionalLong waitsSince = OptionalLong.empty();
+  private long nextCallMillis = Long.MIN_VALUE;
+  private String broken = "";
+  private int owed;
+
+  /**
+   * @param sorted whether the node is to sort the lines; then all tasks are wanted before the call
+   */
+  NodeLogs(NodeId id, boolean sorted, Runnable news) {
+    this.id = id;
+    this.sorted = sorted;
+    this.news = news;
+  }
+
+  NodeId id() {
+    return id;
+  }
+
+  /** Those that have not ended; who removes one gives it up. */
+  Set<TaskId> tasks() {
+    return wanted.keySet();
+  }
+
+  void want(TaskId task, LogSelection selection) {
+    wanted.put(task, selection);
+    call.ifPresent(open -> open.send(new LogQuestion(task, selection).encoded()));
+  }
+
+  /**
+   * Calls the node, unless that is done or has just failed.
+   *
+   * @param beganNanos where a late call begins for a follower that wants only new lines
+   */
+  void call(Calls calls, long nowMillis, long beganNanos) {
+    if (call.isPresent() || nowMillis < nextCallMillis) {
+      return;
+    }
+    if (nowMillis >= REDIAL_MILLIS) {
+      wanted.replaceAll(
+          (task, selection) ->
+              selection.follow() && selection.tail() == 0
+                  ? selection.allSince(beganNanos)
+                  : selection);
+    }
+    call = calls.call(id, this);
+    if (call.isPresent() || (calls.isRedialing(id) && !calls.isFull(id))) {
+      waitsSince = OptionalLong.empty();
+    }
+    call.ifPresent(
+        open -> {
+          ByteBuffer all =
+              ByteBuffer.allocate(1 + wanted.size() * LogQuestion.BYTES).put(LogQuestion.PURPOSE);
+          wanted.forEach(
+              (task, selection) -> {
+                boolean last = all.remaining() == LogQuestion.BYTES;
+                all.put(new LogQuestion(task, selection, order(last)).encoded());
+              });
+          open.send(all.array());
+          failed.endPauses();
+        });
+  }
+
+  private LogQuestion.Order order(boolean last) {
+    if (!sorted) {
+      return LogQuestion.Order.ANY;
+    }
+    return last ? LogQuestion.Order.SORTED_LAST : LogQuestion.Order.SORTED;
+  }
+
+  /** Asks again for followed tasks that could not be read, unless they are gone meanwhile. */
+  void askAgain(Predicate<TaskId> exists, long nowMillis) {
+    for (TaskId task : failed.waiting()) {
+      if (!exists.test(task)) {
+        wanted.remove(task);
+        failed.forget(task);
+      }
+    }
+    for (TaskId task : failed.takeDue(nowMillis)) {
+      Optional.ofNullable(wanted.get(task)).ifPresent(selection -> want(task, selection));
+    }
+  }
+
+  /** The next piece; if none has come, more is read. */
+  Optional<LogPiece> next(long nowMillis) {
+    try {
+      Optional<LogPiece> piece = LogPiece.take(unread);
+      if (piece.isPresent()) {
+        note(piece.get());
+        waitsSince = OptionalLong.empty();
+        return piece.map(it -> it.kind() == LogPiece.Kind.END ? end(it, nowMillis) : it);
+      }
+      call.ifPresent(Calls.Call::read);
+    } catch (IllegalArgumentException e) {
+      broken = "sent unreadable data (" + e.getMessage() + ")";
+    }
+    waitsSince = OptionalLong.of(waitsSince.orElse(nowMillis));
+    return Optional.empty();
+  }
+
+  private void note(LogPiece piece) {
+    LogPiece.Kind kind = piece.kind();
+    boolean fits =
+        switch (kind) {
+          case ALIVE -> owed == 0 && piece.rest() == 0;
+          case END -> owed == 0 && piece.rest() == 0 && wanted.containsKey(piece.task());
+          case STDOUT, STDERR ->
+              owed == 0 && piece.text().hasRemaining() && wanted.containsKey(piece.task());
+          case MORE -> owed > 0 && owed == piece.text().remaining() + piece.rest();
+        };
+    if (!fits) {
+      throw new IllegalArgumentException("unexpected log frame");
+    }
+    owed = piece.rest();
+    if (kind != LogPiece.Kind.END && kind != LogPiece.Kind.ALIVE && owed == 0) {
+      wanted.computeIfPresent(
+          piece.task(), (task, selection) -> selection.allSince(piece.nanos() + 1));
+      failed.forget(piece.task());
+    }
+  }
+
+  /** The end as the reader hears of it: without a fault of which it was warned already. */
+  private LogPiece end(LogPiece end, long nowMillis) {
+    LogSelection selection = wanted.get(end.task());
+    if (end.text().hasRemaining() && selection != null && selection.follow()) {
+      return failed.add(end.task(), nowMillis) ? end : LogPiece.end(end.task(), "");
+    }
+    wanted.remove(end.task());
+    failed.forget(end.task());
+    return end;
+  }
+
+  /** How many bytes are missing of the line that it has begun. */
+  int owed() {
+    return owed;
+  }
+
+  /** The reader does not read: that is not the node's silence. */
+  void excuse() {
+    waitsSince = OptionalLong.empty();
+  }
+
+  /** Why it is no use to wait, after {@link #next} gave nothing; words that follow its name. */
+  Optional<String> fault(Calls calls, long nowMillis) {
+    long waited = nowMillis - waitsSince.orElse(nowMillis);
+    if (!broken.isEmpty()) {
+      return Optional.of(broken);
+    }
+    if (call.isPresent()) {
+      return waited < SILENCE_MILLIS ? Optional.empty() : Optional.of("does not answer");
+    }
+    if (waited < REDIAL_MILLIS) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        calls.isFull(id)
+            ? "was skipped, because too many calls to nodes are open through this manager:"
+                + " close other logs, or read those of one task"
+            : "is not connected to this manager, or runs a version that cannot send logs");
+  }
+
+  /** Ends the call. The next one goes on behind the last whole line of each task. */
+  void giveUp(long nowMillis) {
+    if (call.isPresent()) {
+      nextCallMillis = nowMillis + REDIAL_MILLIS;
+    }
+    hangUp();
+    unread = ByteBuffer.allocate(0);
+    broken = "";
+    owed = 0;
+  }
+
+  void hangUp() {
+    call.ifPresent(Calls.Call::hangUp);
+    call = Optional.empty();
+  }
+
+  @Override
+  public void heard(byte[] bytes) {
+    unread = ByteBuffer.allocate(unread.remaining() + bytes.length).put(unread).put(bytes).flip();
+    news.run();
+  }
+
+  @Override
+  public void ended() {
+    broken = "closed the connection";
+    news.run();
+  }
+}

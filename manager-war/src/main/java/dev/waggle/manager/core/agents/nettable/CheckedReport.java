@@ -1,0 +1,138 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.Brief;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
+import dev.waggle.model.net.LeaseClaims;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.node.NodeNetwork;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A node's report without what is too long or malformed.
+ *
+ * @param kept the part that goes into the state
+ */
+record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
+  static final int USUAL_MTU = 1_500;
+  private static final int LEAST_MTU = 576;
+  private static final int MOST_NETWORKS = 1_000;
+
+  /** Above jumbo frames there is only loopback, which says nothing of nodes that join later. */
+  private static final int MOST_MTU = 9_216;
+
+  /** A wider route is a way out, such as a VPN's 0.0.0.0/1, and no network of the host. */
+  private static final int SHORTEST_PREFIX = 8;
+
+  static CheckedReport of(NetworkReport whole) {
+    NetworkReport said = Brief.network(whole);
+    boolean local = said.form().equals(Optional.of(NetworkForm.LOCAL));
+    String address = said.address().equals("::1") ? "127.0.0.1" : Ipv6.canonical(said.address());
+    boolean hasAddress = Ipv4.parse(address).isPresent() || isOfAMachine(address);
+    boolean carries = local || (said.form().isPresent() && hasAddress);
+    NodeNetwork.Reported kept =
+        new NodeNetwork.Reported(
+            carries,
+            said.form().isPresent() && !carries
+                ? Optional.of(
+                    "overlay networks need a routable address: join with --data-path-addr")
+                : said.lack(),
+            local,
+            hasAddress ? address : local ? "127.0.0.1" : "",
+            said.mtu() < LEAST_MTU || said.mtu() > MOST_MTU ? USUAL_MTU : said.mtu(),
+            subnets(said.used()),
+            said.tunnelKey().filter(PlainWords.TUNNEL_KEY),
+            said.guests().stream()
+                .filter(guest -> PlainWords.CONTAINER.test(guest.id()))
+                .sorted(Comparator.comparing(MemberRow::id))
+                .map(CheckedReport::guest)
+                .toList(),
+            said.otherAddresses().stream()
+                .filter(CheckedReport::isOfAMachine)
+                // Older nodes, which only a swarm on IPv4 has, cannot read the others.
+                .filter(other -> Ipv6.is(address) || !Ipv6.is(other))
+                .map(Ipv6::canonical)
+                .distinct()
+                .sorted()
+                .toList(),
+            said.stopping().stream().filter(Ids::isWellFormed).map(TaskId::new).sorted().toList(),
+            said.leases().map(CheckedReport::claims),
+            subnets(said.shared()));
+
+    return new CheckedReport(kept, said.troubles());
+  }
+
+  private static List<String> subnets(List<String> said) {
+    return said.stream()
+        .flatMap(text -> Subnet.parse(text).stream())
+        .filter(subnet -> subnet.length() >= SHORTEST_PREFIX)
+        .distinct()
+        .sorted()
+        .map(Subnet::toString)
+        .toList();
+  }
+
+  private static LeaseClaims claims(LeaseClaims said) {
+    List<LeaseClaims.Kept> kept = new ArrayList<>();
+    int room = LeaseClaims.MOST;
+    for (LeaseClaims.Kept one : said.kept()) {
+      List<String> ips = one.ips().stream().filter(CheckedReport::isIp).limit(room).toList();
+      room -= ips.size();
+      if (!ips.isEmpty()) {
+        kept.add(new LeaseClaims.Kept(one.network(), ips));
+      }
+    }
+    Set<String> ids = new HashSet<>();
+    return new LeaseClaims(
+        kept,
+        said.requests().stream()
+            .filter(one -> PlainWords.REQUEST.test(one.id()) && ids.add(one.id()))
+            .filter(one -> one.ip().map(CheckedReport::isIp).orElse(true))
+            .limit(LeaseClaims.MOST_REQUESTS)
+            .toList(),
+        said.returned().stream().distinct().limit(MOST_NETWORKS).toList());
+  }
+
+  /** Every node accepts VXLAN from it. No other machine sends from loopback or from a group. */
+  private static boolean isOfAMachine(String text) {
+    if (Ipv6.is(text)) {
+      return Ipv6.parse(text).filter(Ipv6::isRoutable).isPresent();
+    }
+    return Ipv4.parse(text).stream()
+        .map(number -> number >> 24)
+        .anyMatch(
+            first -> first != 0 && first != 127 && (first < 224 || first > 239 && first < 255));
+  }
+
+  /** In its one spelling, so that no address gets two leases. */
+  private static boolean isIp(String text) {
+    return Ipv4.parse(text).stream().anyMatch(number -> Ipv4.text(number).equals(text));
+  }
+
+  private static NodeNetwork.Guest guest(MemberRow said) {
+    return new NodeNetwork.Guest(
+        said.id(),
+        said.addresses().stream()
+            .filter(at -> Ipv4.parse(at.ip()).isPresent())
+            .map(
+                at ->
+                    new NodeNetwork.GuestAddress(
+                        at.network(),
+                        at.ip(),
+                        at.mac().filter(PlainWords.MAC),
+                        PlainWords.only(PlainWords.NAME, at.aliases())))
+            .toList(),
+        PlainWords.only(PlainWords.NAME, said.names()),
+        PlainWords.only(PlainWords.NAMESERVER, said.nameservers()));
+  }
+}

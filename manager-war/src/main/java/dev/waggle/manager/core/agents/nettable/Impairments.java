@@ -1,0 +1,365 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.NodeFaults;
+import dev.waggle.manager.core.deciders.restart.Orphaning;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Releases;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.object.node.NodeState;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Tracks how far each node follows the network table, and writes its {@link Impairment}. Confined
+ * to the control thread.
+ *
+ * <ul>
+ *   <li>follows → sealed: it is away, or has applied nothing for 15 s that it was sent
+ *   <li>sealed → unsealed: it opens a session
+ *   <li>unsealed → sealed: as from follows; the numbers of both times count
+ *   <li>sealed, unsealed → follows: it has applied the whole table of this session
+ *   <li>any → no impairment: it has left the swarm, or has been Down for a day
+ * </ul>
+ *
+ * What is freed goes to another service only when each node that is not sealed has confirmed it.
+ *
+ * <p>When many nodes of a large swarm lag, the leader is the bottleneck. Sealing them would add to
+ * its load. So these nodes get five minutes, unless something is freed: the next leader knows of
+ * that only by the seal.
+ */
+public final class Impairments {
+  private static final long LAG_MILLIS = 15_000;
+  private static final long JUDGED_EVERY = 200;
+  private static final long MISSED_EVERY = 1_000;
+
+  /** The search for missed changes visits every task, so in a large state it is rarer. */
+  private static final long TASKS_PER_MILLI = 2;
+
+  /** A crowd is more than one in so many nodes. */
+  private static final int CROWD_SHARE = 10;
+
+  private static final long CROWD_MILLIS = 300_000;
+
+  private final Releases releases = new Releases();
+  private final Presence presence;
+  private final Map<NodeId, Standing> standings = new HashMap<>();
+  private final SortedSet<NodeId> due = new TreeSet<>();
+  private final SortedMap<NodeId, Missed> missed = new TreeMap<>();
+  private long judgedMillis;
+  private long missedMillis;
+  private boolean isCrowdBehind;
+
+  /** What the leader knows of the nodes' sessions. */
+  public interface Presence {
+    boolean hasSession(NodeId node);
+
+    /** When it was last heard, if it has no session and has had the time to open one. */
+    OptionalLong awaySince(NodeId node);
+
+    /** What it has said in this term; empty if it has not been heard. */
+    Optional<NodeFaults> faults(NodeId node);
+  }
+
+  /**
+   * A change that the tasks of a node do not know.
+   *
+   * @param sinceMillis when this leader found the first one
+   */
+  public record Missed(long sinceMillis, String text) {}
+
+  private static final class Standing {
+    private long knownIndex;
+    private long progressMillis;
+
+    /** When it was sent its first table of this term; until then, when it opened a session. */
+    private OptionalLong owesSinceMillis = OptionalLong.empty();
+
+    private boolean wasSentTable;
+
+    /** Whether it has confirmed nothing in its session yet. */
+    private boolean isNew = true;
+
+    /** Whether it has confirmed something since it opened its session, or was sealed. */
+    private boolean follows;
+
+    Standing(long knownIndex, long nowMillis) {
+      this.knownIndex = knownIndex;
+      this.progressMillis = nowMillis;
+    }
+
+    /** One that still looks for the leader does not lag: {@link Presence} limits that wait. */
+    boolean lags(long nowMillis) {
+      return nowMillis - Math.max(progressMillis, owesSinceMillis.orElse(nowMillis)) >= LAG_MILLIS;
+    }
+  }
+
+  public Impairments(Presence presence) {
+    this.presence = presence;
+  }
+
+  public Releases releases() {
+    return releases;
+  }
+
+  /** Whether the node's tasks get traffic only where their service has no better ones. */
+  static boolean isDoubted(Node node) {
+    Impairment impairment = Impairment.of(node);
+    return impairment.blind()
+        || impairment.lastTable().isPresent()
+        || node.status().state() == NodeState.DISCONNECTED;
+  }
+
+  public void newTerm(ClusterState state, long nowMillis) {
+    standings.clear();
+    due.clear();
+    missed.clear();
+    isCrowdBehind = false;
+    long assumed = releases.assumedIndex(state);
+    state.nodes().keys().forEach(id -> standings.put(id, new Standing(assumed, nowMillis)));
+    releases.confirmedUpTo(assumed);
+  }
+
+  /** After a pause of this process nobody is blamed for what it did not hear. */
+  public void forgive(long nowMillis) {
+    standings.values().forEach(standing -> standing.progressMillis = nowMillis);
+  }
+
+  /** The node opens a session in this round, before it is sent any table. */
+  public void opened(ClusterState state, Node node, long nowMillis) {
+    Standing standing = standing(state, node.id(), nowMillis);
+    standing.isNew = true;
+    standing.follows = false;
+    standing.owesSinceMillis = OptionalLong.of(standing.owesSinceMillis.orElse(nowMillis));
+    if (!isCounted(state, node, nowMillis)) {
+      standing.knownIndex = state.appliedIndex();
+      standing.progressMillis = nowMillis;
+    }
+    due.add(node.id());
+  }
+
+  /** Only the term's first table restarts the lag, or a node could evade it by new sessions. */
+  void sentWhole(NodeId node, long nowMillis) {
+    Standing standing = standings.get(node);
+    if (standing != null && !standing.wasSentTable) {
+      standing.wasSentTable = true;
+      standing.owesSinceMillis = OptionalLong.of(nowMillis);
+    }
+  }
+
+  /** What the node says of itself has changed. */
+  public void reported(NodeId node) {
+    due.add(node);
+  }
+
+  /** The node has applied the whole table of its session, and all changes up to that index. */
+  void confirmed(NodeId node, long index, boolean isAll, long nowMillis) {
+    Standing standing = standings.get(node);
+    if (standing != null && (isAll || standing.isNew || index > standing.knownIndex)) {
+      if (!standing.follows) {
+        due.add(node);
+      }
+      standing.progressMillis = nowMillis;
+      standing.knownIndex = index;
+      standing.isNew = false;
+      standing.follows = true;
+    }
+  }
+
+  /** All confirmations of this turn are told. */
+  void confirmedAll(ClusterState state, long nowMillis) {
+    if (releases.isAwaited()) {
+      confirm(state, nowMillis);
+    }
+  }
+
+  public void tick(ClusterState state, long nowMillis) {
+    if (nowMillis - judgedMillis >= JUDGED_EVERY) {
+      judgedMillis = nowMillis;
+      standings.keySet().removeIf(id -> !state.nodes().contains(id));
+      isCrowdBehind = isLarge(state) && isCrowdBehind(state, nowMillis);
+      state.nodes().stream()
+          .filter(
+              node -> !wanted(state, node, nowMillis, Optional.empty()).equals(Impairment.of(node)))
+          .forEach(node -> due.add(node.id()));
+      missed
+          .keySet()
+          .removeIf(id -> state.nodes().get(id).flatMap(Impairments::lastTable).isEmpty());
+    }
+    if (nowMillis - missedMillis
+        >= Math.max(MISSED_EVERY, state.tasks().size() / TASKS_PER_MILLI)) {
+      missedMillis = nowMillis;
+      findMissed(state, nowMillis);
+    }
+  }
+
+  private static boolean isLarge(ClusterState state) {
+    return state.nodes().size() > Pace.FEW_NODES;
+  }
+
+  private boolean isCrowdBehind(ClusterState state, long nowMillis) {
+    long behind =
+        state.nodes().stream()
+            .filter(node -> isUp(node) && hasNetworks(node))
+            .filter(
+                node ->
+                    behindSince(node, standing(state, node.id(), nowMillis), nowMillis).isPresent())
+            .count();
+    return behind * CROWD_SHARE > state.nodes().size();
+  }
+
+  /** Empty while it follows the table, or may be about to. */
+  private OptionalLong behindSince(Node node, Standing standing, long nowMillis) {
+    OptionalLong away = presence.awaySince(node.id());
+    return away.isEmpty() && standing.lags(nowMillis)
+        ? OptionalLong.of(standing.progressMillis)
+        : away;
+  }
+
+  public boolean wantsRound() {
+    return !due.isEmpty() || releases.wantsRound();
+  }
+
+  /** Writes what differs from the state; the allocator comes after it in the round. */
+  public void write(Draft draft, long nowMillis) {
+    // An impairment changes nothing of what these read.
+    Optional<LastTables> tables = Optional.of(new LastTables(draft.state(), releases));
+    for (NodeId id : due) {
+      Optional<Node> node = draft.state().nodes().get(id);
+      if (node.isPresent()) {
+        Optional<Impairment> impairment =
+            Optional.of(wanted(draft.state(), node.get(), nowMillis, tables))
+                .filter(found -> !found.equals(Impairment.NONE));
+        draft.put(node.get().withBookkeeping(node.get().bookkeeping().withImpairment(impairment)));
+      }
+    }
+    due.clear();
+    confirm(draft.state(), nowMillis);
+  }
+
+  /** By node, what its tasks miss. */
+  public SortedMap<NodeId, Missed> missed() {
+    return Collections.unmodifiableSortedMap(missed);
+  }
+
+  /**
+   * @param tables empty to learn only whether it differs from what is stored
+   */
+  private Impairment wanted(
+      ClusterState state, Node node, long nowMillis, Optional<LastTables> tables) {
+    Standing standing = standing(state, node.id(), nowMillis);
+    boolean hasSession = presence.hasSession(node.id());
+    if (!hasNetworks(node) || isGivenUp(state, node, nowMillis)) {
+      standing.knownIndex = state.appliedIndex();
+      standing.progressMillis = nowMillis;
+      return Impairment.NONE;
+    }
+    Impairment stored = Impairment.of(node);
+    Impairment said =
+        presence
+            .faults(node.id())
+            .map(faults -> stored.withBlind(faults.engineAway()).withBroken(known(state, faults)))
+            .orElse(stored);
+    OptionalLong behind = behindSince(node, standing, nowMillis);
+    boolean isExcused =
+        isCrowdBehind
+            && isUp(node)
+            && !isSealed(node)
+            && !releases.hasAnyAfter(standing.knownIndex)
+            && nowMillis - standing.progressMillis < CROWD_MILLIS;
+    if (behind.isPresent() && !isExcused) {
+      standing.follows = false;
+      long since = behind.getAsLong();
+      return isSealed(node)
+          ? said
+          : said.withLastTable(
+              tables
+                  .map(all -> all.seal(node, standing.knownIndex, since))
+                  .or(() -> Optional.of(new Impairment.LastTable(0, since, true, Map.of()))));
+    }
+    if (!hasSession) {
+      return said;
+    }
+    return said.withLastTable(
+        stored.lastTable().filter(last -> !standing.follows).map(last -> last.withSealed(false)));
+  }
+
+  private static List<NetworkId> known(ClusterState state, NodeFaults faults) {
+    return faults.broken().stream().filter(state.networks()::contains).distinct().sorted().toList();
+  }
+
+  private Standing standing(ClusterState state, NodeId node, long nowMillis) {
+    return standings.computeIfAbsent(node, id -> new Standing(state.appliedIndex(), nowMillis));
+  }
+
+  private void confirm(ClusterState state, long nowMillis) {
+    long index = state.appliedIndex();
+    for (Node node : state.nodes()) {
+      if (isCounted(state, node, nowMillis)) {
+        index = Math.min(index, standing(state, node.id(), nowMillis).knownIndex);
+      }
+    }
+    releases.confirmedUpTo(index);
+  }
+
+  /** Once found, a missed change counts until the node is back. */
+  private void findMissed(ClusterState state, long nowMillis) {
+    Map<NodeId, Missed> before = Map.copyOf(missed);
+    missed.clear();
+    LastTables tables = new LastTables(state, releases);
+    for (Node node : state.nodes()) {
+      Optional<Missed> known = Optional.ofNullable(before.get(node.id()));
+      lastTable(node)
+          .flatMap(
+              last ->
+                  tables
+                      .missed(node, last)
+                      .map(
+                          text ->
+                              new Missed(known.map(Missed::sinceMillis).orElse(nowMillis), text))
+                      .or(() -> known))
+          .ifPresent(found -> missed.put(node.id(), found));
+    }
+  }
+
+  /** Of a node whose tasks may miss something. */
+  private static Optional<Impairment.LastTable> lastTable(Node node) {
+    return Impairment.of(node).lastTable().filter(last -> isUp(node));
+  }
+
+  private static boolean isUp(Node node) {
+    return node.status().state() != NodeState.DOWN;
+  }
+
+  /** Whether what is freed waits for its confirmation. */
+  private static boolean isCounted(ClusterState state, Node node, long nowMillis) {
+    return hasNetworks(node) && !isSealed(node) && !isGivenUp(state, node, nowMillis);
+  }
+
+  private static boolean hasNetworks(Node node) {
+    return node.bookkeeping().network().filter(part -> part.number() != 0).isPresent();
+  }
+
+  /** Whether what is freed no longer waits for the node: its last table is pinned instead. */
+  public static boolean isSealed(Node node) {
+    return Impairment.of(node).lastTable().filter(Impairment.LastTable::sealed).isPresent();
+  }
+
+  private static boolean isGivenUp(ClusterState state, Node node, long nowMillis) {
+    return node.status().state() == NodeState.DOWN
+        && (NodeStanding.hasLeft(state, node.id())
+            || Orphaning.instants(node).anyMatch(at -> at <= nowMillis));
+  }
+}

@@ -1,0 +1,171 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.NumberRuns;
+import dev.waggle.manager.core.state.Releases;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.task.TaskState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the table of a node that is behind may have, and which changes its tasks miss, in one state.
+ * Hundreds of nodes fall behind together, so each network's tasks are visited once for all of them.
+ */
+final class LastTables {
+  private static final int MOST_NAMES = 3;
+
+  private final ClusterState state;
+  private final Releases releases;
+  private final Map<String, NumberRuns> held = new HashMap<>();
+  private final Map<NetworkId, List<Running>> running = new HashMap<>();
+
+  /** The running tasks of one service on one network. */
+  private record Running(ServiceId service, long newestMillis, NumberRuns addresses) {}
+
+  LastTables(ClusterState state, Releases releases) {
+    this.state = state;
+    this.releases = releases;
+  }
+
+  /**
+   * All that is in use on the node's networks, what was freed without its knowledge, and what its
+   * impairment has already.
+   *
+   * @param knownIndex up to which it is known to have applied all changes
+   */
+  Impairment.LastTable seal(Node node, long knownIndex, long sinceMillis) {
+    Map<String, NumberRuns> numbers = new TreeMap<>();
+    BiConsumer<String, NumberRuns> add =
+        (space, runs) -> numbers.merge(space, runs, NumberRuns::union);
+    for (NetworkId network : networks(node)) {
+      add.accept(Holding.addresses(network), held(Holding.addresses(network)));
+      add.accept(Holding.addresses(network), held(Holding.guests(network)));
+    }
+    add.accept(Holding.VNIS, held(Holding.VNIS));
+    // On any network: its last task there may have ended since.
+    releases
+        .after(knownIndex)
+        .collect(Collectors.groupingBy(Holding::space))
+        .forEach(
+            (space, all) ->
+                add.accept(space, NumberRuns.of(all.stream().mapToLong(Holding::number))));
+    Optional<Impairment.LastTable> before = Impairment.of(node).lastTable();
+    before
+        .map(Impairment.LastTable::numbers)
+        .orElse(Map.of())
+        .forEach((space, runs) -> add.accept(space, NumberRuns.parse(runs)));
+    Map<String, String> texts = new TreeMap<>();
+    numbers.forEach((space, runs) -> texts.put(space, runs.text()));
+    return new Impairment.LastTable(
+        before.map(Impairment.LastTable::index).orElse(state.appliedIndex()),
+        before.map(Impairment.LastTable::sinceMillis).orElse(sinceMillis),
+        true,
+        texts);
+  }
+
+  private NumberRuns held(String space) {
+    return held.computeIfAbsent(
+        space, key -> NumberRuns.of(state.holdings().held(space).mapToLong(number -> number)));
+  }
+
+  /** Those on which something of the node may ask, or be asked. */
+  private Set<NetworkId> networks(Node node) {
+    Set<NetworkId> all = new HashSet<>(state.holdings().everywhere().keys().toList());
+    state.tasksOn(node.id()).stream()
+        .flatMap(task -> task.attachmentsOrEmpty().stream())
+        .forEach(on -> all.add(on.network().id()));
+    return all;
+  }
+
+  /** What the node's running tasks cannot reach; empty while their networks are unchanged. */
+  Optional<String> missed(Node node, Impairment.LastTable last) {
+    return state.tasksOn(node.id()).stream()
+        .filter(LastTables::runs)
+        .flatMap(task -> task.attachmentsOrEmpty().stream())
+        .filter(on -> !on.addresses().isEmpty() && !on.network().spec().isIngress())
+        .map(NetworkAttachment::network)
+        .distinct()
+        .flatMap(network -> missed(network, last).stream())
+        .findFirst();
+  }
+
+  private Optional<String> missed(Network network, Impairment.LastTable last) {
+    String space = Holding.addresses(network.id());
+    NumberRuns known = NumberRuns.parse(last.numbers().getOrDefault(space, ""));
+    Stream<ServiceId> started =
+        running.computeIfAbsent(network.id(), this::runningOn).stream()
+            .filter(
+                tasks ->
+                    tasks.newestMillis() > last.sinceMillis()
+                        || !known.containsAll(tasks.addresses()))
+            .map(Running::service);
+    Stream<ServiceId> ended =
+        releases
+            .after(last.index())
+            .filter(held -> held.space().equals(space) && known.contains(held.number()))
+            .flatMap(held -> releases.ownerOf(held).stream());
+    List<String> names =
+        Stream.concat(started, ended)
+            .distinct()
+            .flatMap(id -> state.services().get(id).stream())
+            .map(Service::name)
+            .sorted()
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "its tasks may not reach "
+                + names.stream().limit(MOST_NAMES).collect(Collectors.joining(", "))
+                + (names.size() > MOST_NAMES ? " and others" : "")
+                + ", because network "
+                + network.name()
+                + " has changed without it");
+  }
+
+  private List<Running> runningOn(NetworkId network) {
+    return state
+        .holdings()
+        .tasksOn(network)
+        .flatMap(id -> state.tasks().get(id).stream())
+        .filter(task -> runs(task) && task.serviceId().isPresent())
+        .collect(Collectors.groupingBy(task -> task.serviceId().orElseThrow()))
+        .entrySet()
+        .stream()
+        .map(service -> running(service.getKey(), service.getValue(), network))
+        .toList();
+  }
+
+  private static Running running(ServiceId service, List<Task> tasks, NetworkId network) {
+    return new Running(
+        service,
+        tasks.stream().mapToLong(task -> task.bookkeeping().createdAtMillis()).max().orElseThrow(),
+        NumberRuns.of(
+            tasks.stream()
+                .flatMap(task -> task.attachmentsOrEmpty().stream())
+                .filter(on -> on.network().id().equals(network))
+                .flatMap(on -> on.addresses().stream())
+                .mapToLong(cidr -> Ipv4.number(Ipv4.withoutLength(cidr)))));
+  }
+
+  private static boolean runs(Task task) {
+    return task.state() == TaskState.RUNNING && !task.desiredState().isAfter(TaskState.COMPLETE);
+  }
+}

@@ -1,0 +1,85 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.LeaseClaims;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.NodeState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the table says of leases. */
+final class LeaseRows {
+  /** A node inspects each container whose address is wanted, several times a second. */
+  private static final int MOST_WANTED_OF_A_NODE = 32;
+
+  private LeaseRows() {}
+
+  /** Those of a node that is Down, too: its containers may still run. */
+  static Stream<MemberRow> of(Node node) {
+    return node.bookkeeping().network().stream()
+        .flatMap(part -> part.leases().stream())
+        .map(lease -> MemberRow.of(node.id(), lease));
+  }
+
+  /** Empty while an older manager could not store a lease. */
+  static Optional<NetworkRow.Leasing> leasing(ClusterState state, NetworkId network) {
+    if (!Features.isAvailable(state, Feature.LEASES)) {
+      return Optional.empty();
+    }
+    List<NodeId> recalled = new ArrayList<>();
+    List<LeaseClaims.Request> refused = new ArrayList<>();
+    for (Node node : state.nodes()) {
+      Optional<NodeNetwork> part = node.bookkeeping().network();
+      if (part.filter(one -> one.recalled().contains(network)).isPresent()) {
+        recalled.add(node.id());
+      }
+      // Nobody waits at a node that is Down.
+      part.filter(one -> node.status().state() != NodeState.DOWN)
+          .ifPresent(one -> refused.addAll(refused(one, network)));
+    }
+    return Optional.of(
+        new NetworkRow.Leasing(
+            recalled,
+            refused.stream().map(LeaseClaims.Request::id).toList(),
+            wanted(state, network, refused)));
+  }
+
+  /** A request that names no address is served by that of any container that does not run. */
+  private static List<String> wanted(
+      ClusterState state, NetworkId network, List<LeaseClaims.Request> refused) {
+    boolean isFull = refused.stream().anyMatch(request -> request.ip().isEmpty());
+    return Stream.concat(
+            refused.stream().flatMap(request -> request.ip().stream()),
+            isFull
+                ? state.nodes().stream().flatMap(node -> idle(state, node, network))
+                : Stream.empty())
+        .distinct()
+        .toList();
+  }
+
+  private static Stream<String> idle(ClusterState state, Node node, NetworkId network) {
+    return of(node)
+        .flatMap(lease -> lease.addressOn(network).stream())
+        .filter(ip -> !state.holdings().isHeld(Holding.guests(network), Ipv4.number(ip)))
+        .limit(MOST_WANTED_OF_A_NODE);
+  }
+
+  /** The allocator runs in the round that stores a request, so one without a lease is refused. */
+  private static List<LeaseClaims.Request> refused(NodeNetwork part, NetworkId network) {
+    return part.reported().leases().orElse(LeaseClaims.NONE).requests().stream()
+        .filter(request -> request.network().equals(network))
+        .filter(one -> part.leases().stream().noneMatch(lease -> lease.request().equals(one.id())))
+        .toList();
+  }
+}

@@ -1,0 +1,220 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Holdings;
+import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.manager.core.state.lookup.TaskNames;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.spec.Platform;
+import dev.waggle.model.spec.container.DnsConfig;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.task.ContainerStatus;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.template.Template;
+import dev.waggle.model.template.TemplateException;
+import dev.waggle.model.template.TemplateScope;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The rows of tasks and guests. */
+final class MemberRows {
+  private static final int SHORT_ID = 12;
+
+  private MemberRows() {}
+
+  /** Empty for a task without a node or without an address. */
+  static Optional<MemberRow> of(ClusterState state, Task task) {
+    List<MemberRow.Address> addresses =
+        task.attachmentsOrEmpty().stream()
+            .flatMap(
+                on ->
+                    on.addresses().stream()
+                        .map(
+                            cidr ->
+                                MemberRow.Address.of(on.network().id(), Ipv4.withoutLength(cidr))))
+            .toList();
+    if (addresses.isEmpty() || task.state().isBefore(TaskState.ASSIGNED)) {
+      return Optional.empty();
+    }
+    return task.nodeId()
+        .flatMap(state.nodes()::get)
+        .flatMap(
+            node ->
+                state
+                    .specOf(task)
+                    .map(
+                        spec ->
+                            new MemberRow(
+                                task.id().value(),
+                                task.serviceId(),
+                                node.id(),
+                                duty(task, node),
+                                addresses,
+                                names(TaskNames.of(state, task), task, spec, node),
+                                nameservers(spec),
+                                ports(state, spec))));
+  }
+
+  private static MemberRow.Duty duty(Task task, Node node) {
+    boolean stops =
+        node.bookkeeping()
+            .network()
+            .filter(part -> part.reported().stopping().contains(task.id()))
+            .isPresent();
+    if (stops || task.desiredState().isAfter(TaskState.COMPLETE) || task.state().isTerminal()) {
+      return MemberRow.Duty.LEAVING;
+    }
+    return task.state() == TaskState.RUNNING ? MemberRow.Duty.SERVING : MemberRow.Duty.COMING;
+  }
+
+  private static List<String> names(String name, Task task, RetainedSpec spec, Node node) {
+    String hostname =
+        spec.taskTemplate()
+            .containerOrEmpty()
+            .hostname()
+            .map(text -> expanded(text, scope(name, task, spec, node)))
+            .orElse("");
+    String container = task.status().containerStatus().map(ContainerStatus::containerId).orElse("");
+    return PlainWords.only(
+        PlainWords.NAME,
+        List.of(name, hostname, container.substring(0, Math.min(SHORT_ID, container.length()))));
+  }
+
+  private static String expanded(String hostname, TemplateScope scope) {
+    try {
+      return Template.expandName(hostname, scope);
+    } catch (TemplateException e) {
+      return ""; // it is too costly for a name, or its node rejects the task and says why
+    }
+  }
+
+  private static TemplateScope scope(String name, Task task, RetainedSpec spec, Node node) {
+    Platform platform = node.description().platform();
+    return new TemplateScope(
+        new TemplateScope.ServiceNames(
+            spec.serviceId().value(), spec.serviceName(), spec.serviceLabels()),
+        new TemplateScope.NodeNames(
+            node.id().value(),
+            node.hostname(),
+            platform.os().orElse(""),
+            platform.architecture().orElse("")),
+        new TemplateScope.TaskNames(
+            task.id().value(),
+            name,
+            task.slot() > 0 ? Long.toString(task.slot()) : node.id().value()),
+        Map.of());
+  }
+
+  private static List<String> nameservers(RetainedSpec spec) {
+    return PlainWords.only(
+        PlainWords.NAMESERVER,
+        spec.taskTemplate()
+            .containerOrEmpty()
+            .dnsConfig()
+            .flatMap(DnsConfig::nameservers)
+            .orElse(List.of()));
+  }
+
+  /** A task of an older spec serves a port that it knows by its number or by its target. */
+  private static List<MeshPort> ports(ClusterState state, RetainedSpec spec) {
+    List<MeshPort> own =
+        ObjectRows.ports(spec.endpoint().orElse(EndpointSpec.EMPTY).portsOrEmpty());
+    Set<MeshPort> known = new HashSet<>(own);
+    List<MeshPort> served = new ArrayList<>();
+    for (MeshPort port :
+        state.services().get(spec.serviceId()).map(ObjectRows::published).orElse(List.of())) {
+      if (known.contains(port)) {
+        served.add(port);
+      } else {
+        List<MeshPort> alike =
+            own.stream().filter(mine -> mine.protocol() == port.protocol()).toList();
+        alike.stream()
+            .filter(mine -> mine.published() == port.published())
+            .findFirst()
+            .or(
+                () ->
+                    Optional.of(port)
+                        .filter(
+                            same ->
+                                alike.stream().anyMatch(mine -> mine.target() == same.target())))
+            .ifPresent(served::add);
+      }
+    }
+    return served;
+  }
+
+  /**
+   * The guests and leases of all nodes, by their ids. Nodes that share an engine report the same
+   * ones, and a user may give one any address: each address stays with the machine that has leased
+   * it, else with the first that has it.
+   */
+  static Map<String, MemberRow> guests(ClusterState state) {
+    Map<String, MemberRow> rows = new HashMap<>();
+    Set<MemberRow.Address> taken = new HashSet<>();
+    Map<MemberRow.Address, String> leased = new HashMap<>();
+    for (Node node : state.nodes()) {
+      for (MemberRow lease : LeaseRows.of(node).toList()) {
+        rows.put(lease.id(), lease);
+        leased.put(lease.addresses().get(0), machine(node));
+      }
+    }
+    for (Node node : state.nodes()) {
+      for (NodeNetwork.Guest guest : NetworkGuests.of(node)) {
+        List<MemberRow.Address> addresses =
+            guest.addresses().stream()
+                .filter(
+                    at ->
+                        (machine(node)
+                                    .equals(leased.get(MemberRow.Address.of(at.network(), at.ip())))
+                                || isOpenToGuests(state.holdings(), at))
+                            && taken.add(MemberRow.Address.of(at.network(), at.ip())))
+                .map(at -> new MemberRow.Address(at.network(), at.ip(), at.mac(), at.aliases()))
+                .toList();
+        if (!addresses.isEmpty()) {
+          rows.putIfAbsent(
+              guest.id(),
+              new MemberRow(
+                  guest.id(),
+                  Optional.empty(),
+                  node.id(),
+                  MemberRow.Duty.SERVING,
+                  addresses,
+                  guest.names(),
+                  guest.nameservers(),
+                  List.of()));
+        }
+      }
+    }
+    return rows;
+  }
+
+  private static String machine(Node node) {
+    return node.bookkeeping().network().map(part -> part.reported().address()).orElse("");
+  }
+
+  private static boolean isOpenToGuests(Holdings holdings, NodeNetwork.GuestAddress at) {
+    long address = Ipv4.number(at.ip());
+    return !holdings.isHeld(Holding.addresses(at.network()), address)
+        && holdings
+            .everywhere()
+            .get(at.network())
+            .filter(
+                overlay ->
+                    overlay.network().spec().isAttachable()
+                        && overlay.subnet().contains(address)
+                        && overlay.gateway() != address)
+            .isPresent();
+  }
+}

@@ -1,0 +1,209 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.network.NetworkReport;
+import dev.waggle.manager.core.deciders.network.NetworkUpgrade;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.net.LeaseClaims;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeNetwork;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What nodes have reported of networks since they last opened a session. Writes the part that a new
+ * leader needs, when it changes. Confined to the control thread.
+ */
+public final class NodeReports {
+  /** An agent that has sent so many heartbeats without a report is taken for an older one. */
+  private static final int BEATS_TO_REPORT = 10;
+
+  private final Map<NodeId, Integer> bareBeats = new HashMap<>();
+  private final Map<NodeId, Heard> byNode = new HashMap<>();
+  private final Set<NodeId> unwritten = new HashSet<>();
+
+  /** Nodes whose budget had no room for their report; their next heartbeat tries again. */
+  private final Set<NodeId> postponed = new HashSet<>();
+
+  /** Why a node has not got the address or the key that it reports. */
+  private final Map<NodeId, String> refused = new HashMap<>();
+
+  /** The leader shows its nodes anew after every turn. */
+  private final Map<NodeId, Remarked> remarked = new HashMap<>();
+
+  private record Remarked(NetworkRemarks from, List<String> texts) {}
+
+  private record Heard(NetworkReport said, CheckedReport checked) {}
+
+  public void clear() {
+    byNode.clear();
+    bareBeats.clear();
+    remarked.clear();
+    postponed.clear();
+    refused.clear();
+    unwritten.clear();
+  }
+
+  /** The node has opened a session, perhaps with another version. */
+  public void forget(NodeId node) {
+    byNode.remove(node);
+    bareBeats.remove(node);
+    remarked.remove(node);
+    postponed.remove(node);
+    refused.remove(node);
+  }
+
+  public void take(NodeId node, NetworkReport arrived) {
+    Heard known = byNode.get(node);
+    NetworkReport said =
+        known != null && serial(known.said()) > serial(arrived)
+            ? arrived.withLeases(known.said().leases())
+            : arrived;
+    CheckedReport checked =
+        known != null && known.said().withApplied(said.applied()).equals(said)
+            ? known.checked()
+            : CheckedReport.of(said);
+    byNode.put(node, new Heard(said, checked));
+    if (postponed.remove(node) || known == null || !known.checked().kept().equals(checked.kept())) {
+      unwritten.add(node);
+    }
+  }
+
+  private static long serial(NetworkReport report) {
+    return report.leases().map(LeaseClaims::serial).orElse(0L);
+  }
+
+  /** A heartbeat came without a report. */
+  public void takeNone(NodeId node) {
+    if (!byNode.containsKey(node) && bareBeats.merge(node, 1, Integer::sum) == BEATS_TO_REPORT) {
+      unwritten.add(node);
+    }
+  }
+
+  public boolean wantsRound() {
+    return !unwritten.isEmpty();
+  }
+
+  /**
+   * Writes what differs from the state.
+   *
+   * @param pays takes one write from a node's budget, if there is one
+   */
+  public void write(Draft draft, DecisionContext context, Predicate<NodeId> pays) {
+    if (!byNode.isEmpty()) {
+      NetworkUpgrade.step(draft, byNode::containsKey, context);
+    }
+    SortedSet<NodeId> due = draft.changedNodes();
+    due.addAll(unwritten);
+    if (!due.isEmpty()) {
+      due.addAll(refused.keySet()); // the holder may have gone
+    }
+    unwritten.clear();
+    for (NodeId id : due) {
+      Optional<Node> node = draft.state().nodes().get(id);
+      if (node.isEmpty()) {
+        forget(id);
+      } else if (Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)) {
+        checked(id)
+            .map(CheckedReport::kept)
+            .or(() -> withdrawn(node.get()))
+            .map(now -> withLeases(draft, context, node.get(), now))
+            .ifPresent(now -> write(draft, node.get(), now, pays));
+      }
+    }
+  }
+
+  private void write(Draft draft, Node node, NodeNetwork.Reported now, Predicate<NodeId> pays) {
+    Claims.Decision decided =
+        new Claims(draft.state(), byNode::containsKey).decide(node, reporting(node, now));
+    refused.remove(node.id());
+    decided.refusal().ifPresent(why -> refused.put(node.id(), why));
+    if (!decided.node().equals(node) && !pays.test(node.id())) {
+      postponed.add(node.id());
+      return;
+    }
+    draft.put(decided.node());
+    for (Node other : decided.displaced()) {
+      draft.put(other);
+      unwritten.add(other.id()); // its status is to say why
+    }
+  }
+
+  /** Claims stay until the node reports new ones, and wait for the format that can store leases. */
+  private static NodeNetwork.Reported withLeases(
+      Draft draft, DecisionContext context, Node node, NodeNetwork.Reported now) {
+    return now.withLeases(
+        now.leases()
+            .filter(
+                one ->
+                    one.equals(LeaseClaims.NONE)
+                        || Features.tryEnable(draft, context, Feature.LEASES))
+            .or(() -> node.bookkeeping().network().flatMap(part -> part.reported().leases())));
+  }
+
+  private Optional<NodeNetwork.Reported> withdrawn(Node node) {
+    return node.bookkeeping()
+        .network()
+        .filter(part -> bareBeats.getOrDefault(node.id(), 0) >= BEATS_TO_REPORT)
+        .map(part -> part.reported().withCarries(false));
+  }
+
+  private static Node reporting(Node node, NodeNetwork.Reported now) {
+    // Its tasks run on while it cannot tell its address, and others must still find them.
+    NodeNetwork part =
+        node.bookkeeping()
+            .network()
+            .map(
+                known ->
+                    known.withReported(
+                        now.address().isEmpty()
+                            ? now.withAddress(known.reported().address())
+                            : now))
+            .orElseGet(() -> new NodeNetwork(now, 0, Map.of()));
+    return node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(part)));
+  }
+
+  private Optional<CheckedReport> checked(NodeId node) {
+    return Optional.ofNullable(byNode.get(node)).map(Heard::checked);
+  }
+
+  /** The index of the table that is in effect on the node; empty if it has not reported. */
+  Optional<Long> applied(NodeId node) {
+    return Optional.ofNullable(byNode.get(node)).map(heard -> heard.said().applied());
+  }
+
+  /** What the operator is to know of the node's networks. */
+  public List<String> remarks(ClusterState state, Node node) {
+    Optional<CheckedReport> report = checked(node.id());
+    if (report.isEmpty()) {
+      return List.of();
+    }
+    NetworkRemarks now =
+        new NetworkRemarks(
+            report.get(),
+            node.bookkeeping().network(),
+            state.holdings().everywhere(),
+            state.holdings().hasTasks());
+    Remarked known = remarked.get(node.id());
+    Remarked said =
+        new Remarked(now, known != null && known.from().equals(now) ? known.texts() : now.texts());
+    remarked.put(node.id(), said);
+    return Stream.of(
+            Stream.ofNullable(refused.get(node.id())),
+            ObjectRows.ignoredMtu(node).stream(),
+            said.texts().stream())
+        .flatMap(texts -> texts)
+        .toList();
+  }
+}

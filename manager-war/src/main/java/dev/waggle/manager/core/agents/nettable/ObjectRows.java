@@ -1,0 +1,263 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.network.MeshPort;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6;
+import dev.waggle.model.net.Ipv6Pool;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.Role;
+import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.model.spec.network.IpamOptions;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The rows of nodes, networks and services. */
+final class ObjectRows {
+
+  private static final int VXLAN_BYTES = 50;
+  private static final int ENCRYPTED_BYTES = 110;
+
+  /** So much longer is the header of IPv6. */
+  private static final int IPV6_BYTES = 20;
+
+  /** The kernel refuses less for IPv4. */
+  private static final int LEAST_MTU = 68;
+
+  /** The least that IPv6 allows, and so the least that VPNs have. */
+  private static final int LEAST_WORKER_MTU = 1_280;
+
+  private ObjectRows() {}
+
+  /** Empty for a node that has never carried networks. */
+  static Optional<NodeRow> node(ClusterState state, Node node, boolean answers) {
+    return node.bookkeeping()
+        .network()
+        .filter(part -> part.number() != 0)
+        .map(
+            part ->
+                new NodeRow(
+                    node.id(),
+                    node.description().hostname().filter(PlainWords.NAME).orElse(node.id().value()),
+                    part.number(),
+                    part.reported().address(),
+                    state.holdings().ingressShare(part).map(share -> Ipv4.text(share.first())),
+                    part.reported().tunnelKey(),
+                    node.bookkeeping()
+                        .probe()
+                        .map(Node.ProbeTarget::address)
+                        .filter(PlainWords.HOST_AND_PORT),
+                    answers && node.status().state() != NodeState.DOWN,
+                    part.reported().otherAddresses(),
+                    Impairments.isDoubted(node),
+                    Impairment.of(node).broken()));
+  }
+
+  /** The links between nodes, with their smallest MTU. */
+  record DataPath(int mtu, boolean ipv6) {}
+
+  static DataPath dataPath(ClusterState state) {
+    return new DataPath(
+        linkMtu(state),
+        state.nodes().stream()
+            .flatMap(node -> node.bookkeeping().network().stream())
+            .anyMatch(part -> part.number() != 0 && Ipv6.is(part.reported().address())));
+  }
+
+  private static int linkMtu(ClusterState state) {
+    return state.nodes().stream()
+        .filter(node -> ignoredMtu(node).isEmpty())
+        .flatMap(node -> node.bookkeeping().network().stream())
+        .filter(part -> part.number() != 0)
+        .mapToInt(part -> part.reported().mtu())
+        .min()
+        .orElse(CheckedReport.USUAL_MTU);
+  }
+
+  /** The remark for a worker whose link is too small to lower the MTU of all other nodes. */
+  static Optional<String> ignoredMtu(Node node) {
+    return node.bookkeeping()
+        .network()
+        .map(NodeNetwork::reported)
+        .filter(
+            said -> said.mtu() < LEAST_WORKER_MTU && !said.local() && node.role() != Role.MANAGER)
+        .map(
+            said ->
+                "this node's MTU of %d is too small for the swarm's networks: raise it to %d, or create its networks with --opt %s=%d"
+                    .formatted(said.mtu(), LEAST_WORKER_MTU, Overlay.MTU, said.mtu()));
+  }
+
+  /** Of a removed network, too, while a task has an address on it. */
+  static Optional<NetworkRow> network(ClusterState state, NetworkId id, DataPath path) {
+    return state
+        .networks()
+        .get(id)
+        .or(
+            () ->
+                state.holdings().tasksOn(id).findFirst().flatMap(state.tasks()::get).stream()
+                    .flatMap(task -> task.attachmentsOrEmpty().stream())
+                    .map(NetworkAttachment::network)
+                    .filter(network -> network.id().equals(id))
+                    .findFirst())
+        .flatMap(Overlay::of)
+        .map(overlay -> network(state, overlay, path));
+  }
+
+  private static NetworkRow network(ClusterState state, Overlay overlay, DataPath path) {
+    NetworkSpec spec = overlay.network().spec();
+    Map<String, String> slices = new TreeMap<>();
+    if (spec.isAttachable()) {
+      state
+          .nodes()
+          .forEach(
+              node ->
+                  node.bookkeeping()
+                      .network()
+                      .flatMap(part -> part.shareOf(overlay.id()))
+                      .filter(overlay.subnet()::overlaps)
+                      .ifPresent(slice -> slices.put(node.id().value(), slice.toString())));
+    }
+    // As in Docker, the option is the MTU of the links, not that of the containers.
+    int link =
+        Optional.ofNullable(Overlay.optionsOf(overlay.network()).get(Overlay.MTU))
+            .map(Integer::valueOf)
+            .orElse(path.mtu());
+    int headers =
+        (overlay.isEncrypted() ? ENCRYPTED_BYTES : VXLAN_BYTES) + (path.ipv6() ? IPV6_BYTES : 0);
+    int mtu = Math.max(spec.asksForIpv6() ? Ipv6Pool.LEAST_MTU : LEAST_MTU, link - headers);
+    boolean hasSuccessor =
+        !state.networks().contains(overlay.id()) && state.holdings().ingress().isPresent();
+    return new NetworkRow(
+        overlay.id(),
+        spec.nameOrEmpty(),
+        overlay.vni(),
+        (int) state.cluster().orElseThrow().dataPathPort(),
+        overlay.subnet().toString(),
+        Ipv4.text(overlay.gateway()),
+        mtu,
+        spec.isInternal(),
+        spec.isIngress() && !hasSuccessor,
+        overlay.isEncrypted(),
+        spec.isAttachable(),
+        slices,
+        spec.isAttachable() ? LeaseRows.leasing(state, overlay.id()) : Optional.empty(),
+        Optional.of(description(overlay.network())),
+        spec.isIngress() && state.cluster().orElseThrow().bookkeeping().settings().ipv6(),
+        Optional.of(overlay.pools()).filter(pools -> !pools.isPlain()));
+  }
+
+  private static NetworkRow.Description description(Network network) {
+    return new NetworkRow.Description(
+        network.createdAt(),
+        network.ipamOptions().flatMap(IpamOptions::configs).orElse(List.of()).stream()
+            .findFirst()
+            .flatMap(IpamConfig::range),
+        network.driverState().flatMap(Driver::options).orElse(Map.of()),
+        network.spec().labelsOrEmpty());
+  }
+
+  /** Empty unless it is attachable and has a local driver. */
+  static Optional<Network> localNetwork(ClusterState state, NetworkId id) {
+    return state
+        .networks()
+        .get(id)
+        .filter(network -> network.spec().isAttachable() && !Overlay.isAskedBy(network));
+  }
+
+  /** Empty for a service that is on no overlay network. */
+  static Optional<ServiceRow> service(ClusterState state, Service service) {
+    ServiceSpec spec = service.spec();
+    List<ServiceRow.Presence> networks =
+        NetworkTargets.attachments(state, spec.networksInForce(), spec.endpointSpec()).stream()
+            .filter(on -> Overlay.isAskedBy(on.network()))
+            .map(
+                on ->
+                    new ServiceRow.Presence(
+                        on.network().id(),
+                        service.endpoint().vipOn(on.network().id()).map(Ipv4::withoutLength),
+                        PlainWords.only(PlainWords.NAME, on.aliases().orElse(List.of()))))
+            .toList();
+    Map<String, String> labels = spec.labelsOrEmpty();
+    return networks.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new ServiceRow(
+                service.id(),
+                service.name(),
+                Optional.ofNullable(labels.get(Labels.STACK)),
+                !"node".equals(labels.get(Label.CLIENT_ADDRESS.key()))
+                    && !mayBypassItsNode(state, service),
+                networks,
+                published(service)));
+  }
+
+  /**
+   * Whether a task's default route may lead past its node, as that of a macvlan network leads to
+   * the LAN's router. Its answers then find back only to an address on ingress. The previous spec
+   * counts while its tasks may still serve.
+   */
+  private static boolean mayBypassItsNode(ClusterState state, Service service) {
+    boolean updating = service.updateStatus().flatMap(UpdateStatus::completedAt).isEmpty();
+    return Stream.concat(
+            Stream.of(service.spec()), service.previousSpec().filter(old -> updating).stream())
+        .flatMap(spec -> spec.networksInForce().stream())
+        .flatMap(config -> NetworkTargets.find(state, config).stream())
+        .filter(network -> !Overlay.isAskedBy(network))
+        .flatMap(network -> network.spec().driverConfiguration().flatMap(Driver::name).stream())
+        .anyMatch(driver -> !driver.equals("bridge"));
+  }
+
+  /** The ports that every node answers on for the service. */
+  static List<MeshPort> published(Service service) {
+    return ports(service.endpoint().portsOrEmpty()).stream()
+        .filter(port -> port.published() != 0)
+        .toList();
+  }
+
+  /**
+   * Those of the ingress. The API takes numbers that are no ports; one would fail a node's whole
+   * ruleset.
+   */
+  static List<MeshPort> ports(List<PortConfig> all) {
+    return all.stream()
+        .filter(port -> port.publishModeOrDefault() == PublishMode.INGRESS)
+        .filter(
+            port ->
+                isPort(port.targetPortOrZero())
+                    && (port.isDynamic() || isPort(port.publishedPortOrZero())))
+        .map(
+            port ->
+                new MeshPort(
+                    port.protocolOrDefault(),
+                    (int) port.publishedPortOrZero(),
+                    (int) port.targetPortOrZero()))
+        .toList();
+  }
+
+  private static boolean isPort(long number) {
+    return number >= 1 && number <= 65_535;
+  }
+}

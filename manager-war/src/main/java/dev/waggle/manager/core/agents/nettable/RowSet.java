@@ -1,0 +1,153 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.model.id.NetworkId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The rows of one kind in the whole swarm, by their networks, with what they were when last told.
+ */
+final class RowSet<T> {
+  private final Function<T, List<NetworkId>> networksOf;
+
+  /** By the buckets of a {@link TableDigest}: a new session lacks few of them. */
+  private final Map<Integer, Map<String, T>> buckets = new HashMap<>();
+
+  private final Map<NetworkId, Set<String>> byNetwork = new HashMap<>();
+
+  private final Map<String, Long> hashes = new HashMap<>();
+  private final Map<Part, Long> sums = new HashMap<>();
+
+  // These are replaced, not cleared: to clear or visit a hash table costs the largest size it had.
+  private Map<String, Optional<T>> former = new HashMap<>();
+  private Set<String> unhashed = new HashSet<>();
+
+  /** The rows of one bucket that go to the same nodes. */
+  private record Part(int bucket, List<NetworkId> networks) {}
+
+  /**
+   * @param networksOf a row goes to the nodes that have one of these; without any, to all nodes
+   */
+  RowSet(Function<T, List<NetworkId>> networksOf) {
+    this.networksOf = networksOf;
+  }
+
+  Optional<T> get(String id) {
+    return Optional.ofNullable(buckets.getOrDefault(TableDigest.bucket(id), Map.of()).get(id));
+  }
+
+  List<T> all() {
+    return buckets.values().stream().flatMap(rows -> rows.values().stream()).toList();
+  }
+
+  /** Puts or removes a row, and returns what it was. */
+  Optional<T> set(String id, Optional<T> row) {
+    Optional<T> before = get(id);
+    if (!before.equals(row)) {
+      former.putIfAbsent(id, before);
+      Optional.ofNullable(hashes.remove(id))
+          .ifPresent(hash -> sum(id, before.orElseThrow(), -hash));
+      row.ifPresentOrElse(now -> unhashed.add(id), () -> unhashed.remove(id));
+      for (NetworkId network : before.map(networksOf).orElse(List.of())) {
+        byNetwork.computeIfPresent(
+            network, (key, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids);
+      }
+      for (NetworkId network : row.map(networksOf).orElse(List.of())) {
+        byNetwork.computeIfAbsent(network, key -> new HashSet<>()).add(id);
+      }
+      Map<String, T> rows = buckets.computeIfAbsent(TableDigest.bucket(id), key -> new HashMap<>());
+      row.ifPresentOrElse(now -> rows.put(id, now), () -> rows.remove(id));
+    }
+    return before;
+  }
+
+  boolean hasNews() {
+    return !former.isEmpty();
+  }
+
+  /** Every node has been told. */
+  void told() {
+    former = new HashMap<>();
+  }
+
+  /** The rows of a node with these networks but for those in some buckets, in the order of ids. */
+  List<T> whole(Set<NetworkId> has, Set<Integer> leftOut) {
+    return buckets.entrySet().stream()
+        .filter(bucket -> !leftOut.contains(bucket.getKey()))
+        .flatMap(bucket -> bucket.getValue().entrySet().stream())
+        .filter(row -> isOn(row.getValue(), has))
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /** Adds the rows of a node with these networks to the sums of a {@link TableDigest}. */
+  void addHashes(Set<NetworkId> has, long[] digest) {
+    hash();
+    sums.forEach((part, sum) -> digest[part.bucket()] += reaches(part.networks(), has) ? sum : 0);
+  }
+
+  /** Hashes the rows that have changed. That can wait until a session asks for a digest. */
+  void hash() {
+    for (String id : unhashed) {
+      T row = get(id).orElseThrow();
+      long hash = TableDigest.hash(row);
+      hashes.put(id, hash);
+      sum(id, row, hash);
+    }
+    unhashed = new HashSet<>();
+  }
+
+  private void sum(String id, T row, long more) {
+    Part part = new Part(TableDigest.bucket(id), networksOf.apply(row));
+    if (sums.merge(part, more, Long::sum) == 0) {
+      sums.remove(part);
+    }
+  }
+
+  /**
+   * The rows that a node must be told, in the order of their ids.
+   *
+   * @param had the networks that it was last told
+   * @param removed gets the ids of the rows that it must drop
+   */
+  List<T> news(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
+    SortedSet<String> ids = new TreeSet<>(former.keySet());
+    Stream.concat(had.stream(), has.stream())
+        .filter(network -> had.contains(network) != has.contains(network))
+        .forEach(network -> ids.addAll(byNetwork.getOrDefault(network, Set.of())));
+    List<T> put = new ArrayList<>();
+    for (String id : ids) {
+      Optional<T> was = lastTold(id, had);
+      Optional<T> is = get(id).filter(row -> isOn(row, has));
+      if (!is.equals(was)) {
+        is.ifPresentOrElse(put::add, () -> removed.add(id));
+      }
+    }
+    return put;
+  }
+
+  /** The row as a node with these networks has it before the news. */
+  Optional<T> lastTold(String id, Set<NetworkId> had) {
+    return former.getOrDefault(id, get(id)).filter(row -> isOn(row, had));
+  }
+
+  private boolean isOn(T row, Set<NetworkId> networks) {
+    return reaches(networksOf.apply(row), networks);
+  }
+
+  private static boolean reaches(List<NetworkId> own, Set<NetworkId> networks) {
+    return own.isEmpty() || !Collections.disjoint(networks, own);
+  }
+}

@@ -1,0 +1,315 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.dispatch.lean.TableBase;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.dispatch.network.ServiceRow;
+import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The network table of the whole swarm, of which each node gets a part. It follows the state event
+ * by event, so a row is made once for all nodes, and only when its objects have changed.
+ */
+final class SwarmTable {
+  private final RowSet<NodeRow> nodes = new RowSet<>(row -> List.of());
+  private final RowSet<NetworkRow> networks = new RowSet<>(row -> List.of(row.id()));
+  private final RowSet<ServiceRow> services =
+      new RowSet<>(row -> row.networks().stream().map(ServiceRow.Presence::network).toList());
+  private final RowSet<MemberRow> members =
+      new RowSet<>(row -> row.addresses().stream().map(MemberRow.Address::network).toList());
+  private final RowSet<Network> localNetworks = new RowSet<>(row -> List.of());
+  private final List<RowSet<?>> kinds = List.of(nodes, networks, services, members, localNetworks);
+
+  /** How many members each node has on each network. */
+  private final Map<NodeId, Map<NetworkId, Integer>> present = new HashMap<>();
+
+  private final Map<String, List<NodeId>> machines = new HashMap<>();
+  private final SortedMap<NodeId, SortedMap<String, Leaving>> leaving = new TreeMap<>();
+
+  private Set<TaskId> dueTasks = new HashSet<>();
+  private final Set<ServiceId> dueServices = new HashSet<>();
+  private final Set<NetworkId> dueNetworks = new HashSet<>();
+  private final Set<NodeId> dueNodes = new HashSet<>();
+  private Table<NetworkId, Overlay> everywhere = Table.empty();
+  private Optional<NetworkId> ingress = Optional.empty();
+  private Set<String> guests = Set.of();
+  private Set<NodeId> silent = Set.of();
+  private List<NodeId> nodeIds = List.of();
+  private Iterator<Task> unread;
+  private boolean isNew = true;
+  private boolean guestsDue;
+  private ObjectRows.DataPath path = new ObjectRows.DataPath(0, false);
+  private long index;
+
+  /**
+   * A member that is to stop.
+   *
+   * @param since the index of the first table that says so
+   */
+  record Leaving(MemberRow row, long since) {}
+
+  /** Has its rows when {@link #build} says so. */
+  SwarmTable(ClusterState state) {
+    state.nodes().forEach(this::touched);
+    state.networks().forEach(this::touched);
+    state.services().forEach(this::touched);
+    unread = state.tasks().iterator();
+  }
+
+  /**
+   * Makes the rows of so many more tasks; returns whether that were the last. Nobody may be told
+   * anything before.
+   */
+  boolean build(ClusterState state, Set<NodeId> nowSilent, int tasks) {
+    for (int i = 0; i < tasks && unread.hasNext(); i++) {
+      touched(unread.next());
+    }
+    follow(state, nowSilent);
+    isNew = false;
+    kinds.forEach(RowSet::hash);
+    told();
+    if (unread.hasNext()) {
+      return false;
+    }
+    unread = Collections.emptyIterator(); // lets go of the first state
+    return true;
+  }
+
+  void applied(ClusterEvent event, ClusterState state) {
+    event.before().ifPresent(this::touched);
+    event.after().ifPresent(this::touched);
+    if (!guestsDue && !Holding.isUntouched(event.before(), event.after())) {
+      // A guest may have waited for this address.
+      guestsDue =
+          event.before().stream()
+              .flatMap(former -> Holding.of(former).stream())
+              .anyMatch(held -> state.holdings().isHeldByGuest(held));
+    }
+  }
+
+  private void touched(StoredObject object) {
+    if (object instanceof Task task && task.networksAttachments().isPresent()) {
+      dueTasks.add(task.id());
+      task.attachmentsOrEmpty().forEach(on -> dueNetworks.add(on.network().id()));
+    } else if (object instanceof Service service) {
+      dueServices.add(service.id());
+    } else if (object instanceof Network network) {
+      dueNetworks.add(network.id());
+    } else if (object instanceof Cluster) {
+      networks.all().stream().filter(NetworkRow::ingress).forEach(row -> dueNetworks.add(row.id()));
+    } else if (object instanceof Node node) {
+      dueNodes.add(node.id());
+      node.bookkeeping().network().ifPresent(part -> dueTasks.addAll(part.reported().stopping()));
+    }
+  }
+
+  /**
+   * Brings the rows up to the state; returns whether a node may have to be told something.
+   *
+   * @param nowSilent the nodes whose machines do not answer
+   */
+  boolean follow(ClusterState state, Set<NodeId> nowSilent) {
+    index = state.appliedIndex();
+    if (!silent.equals(nowSilent)) {
+      dueNodes.addAll(silent);
+      dueNodes.addAll(nowSilent);
+      silent = nowSilent;
+    }
+    if (!dueNetworks.isEmpty()) {
+      followSharedNetworks(state);
+    }
+    boolean hasNodes = !dueNodes.isEmpty();
+    if (hasNodes) {
+      followNodes(state);
+    }
+    if (hasNodes || guestsDue) {
+      followGuests(state);
+    }
+    dueNetworks.forEach(id -> networks.set(id.value(), ObjectRows.network(state, id, path)));
+    dueNetworks.forEach(id -> localNetworks.set(id.value(), ObjectRows.localNetwork(state, id)));
+    dueServices.forEach(id -> followService(state, id));
+    dueTasks.forEach(
+        id ->
+            member(id.value(), state.tasks().get(id).flatMap(task -> MemberRows.of(state, task))));
+    Stream.of(dueNodes, dueNetworks, dueServices).forEach(Set::clear);
+    dueTasks = new HashSet<>(); // a cleared one would cost its largest size at each step
+
+    return hasNodes || kinds.stream().anyMatch(RowSet::hasNews);
+  }
+
+  private void followSharedNetworks(ClusterState state) {
+    Optional<NetworkId> now = state.holdings().ingress().map(Network::id);
+    if (!now.equals(ingress)) {
+      state.services().keys().forEach(dueServices::add);
+    }
+    if (!now.equals(ingress) || !everywhere.equals(state.holdings().everywhere())) {
+      state.nodes().keys().forEach(dueNodes::add);
+    }
+    ingress = now;
+    everywhere = state.holdings().everywhere();
+  }
+
+  private void followNodes(ClusterState state) {
+    for (NodeId id : dueNodes) {
+      Optional<Node> node = state.nodes().get(id);
+      Optional<NodeRow> row =
+          node.flatMap(found -> ObjectRows.node(state, found, !silent.contains(id)));
+      if (!nodes.set(id.value(), row).map(NodeRow::hostname).equals(row.map(NodeRow::hostname))
+          && !isNew) {
+        state.tasksOn(id).forEach(this::touched);
+      }
+    }
+    nodeIds = List.copyOf(nodes.all().stream().map(NodeRow::id).sorted().toList());
+    machines.clear();
+    nodes
+        .all()
+        .forEach(
+            row -> machines.computeIfAbsent(row.address(), key -> new ArrayList<>()).add(row.id()));
+    ObjectRows.DataPath before = path;
+    path = ObjectRows.dataPath(state);
+    networks.all().stream()
+        .filter(
+            row -> !path.equals(before) || row.attachable() || !state.networks().contains(row.id()))
+        .forEach(row -> dueNetworks.add(row.id()));
+  }
+
+  private void followGuests(ClusterState state) {
+    Map<String, MemberRow> now = MemberRows.guests(state);
+    Stream.concat(guests.stream(), now.keySet().stream())
+        .forEach(id -> member(id, Optional.ofNullable(now.get(id))));
+    guests = now.keySet();
+    guestsDue = false;
+  }
+
+  private void followService(ClusterState state, ServiceId id) {
+    Optional<ServiceRow> row =
+        state.services().get(id).flatMap(service -> ObjectRows.service(state, service));
+    if (!services.set(id.value(), row).map(ServiceRow::ports).equals(row.map(ServiceRow::ports))
+        && !isNew) {
+      state.tasksOf(id).forEach(task -> dueTasks.add(task.id()));
+    }
+  }
+
+  private void member(String id, Optional<MemberRow> row) {
+    row.ifPresent(now -> count(now, 1));
+    Optional<MemberRow> before = members.set(id, row);
+    before.ifPresent(was -> count(was, -1));
+    long since = before.flatMap(this::forgetLeaving).map(Leaving::since).orElse(index);
+    row.filter(now -> now.duty() == MemberRow.Duty.LEAVING)
+        .ifPresent(
+            now ->
+                leaving
+                    .computeIfAbsent(now.node(), node -> new TreeMap<>())
+                    .put(id, new Leaving(now, since)));
+  }
+
+  private Optional<Leaving> forgetLeaving(MemberRow member) {
+    SortedMap<String, Leaving> ofNode = leaving.get(member.node());
+    if (ofNode == null) {
+      return Optional.empty();
+    }
+    Optional<Leaving> known = Optional.ofNullable(ofNode.remove(member.id()));
+    if (ofNode.isEmpty()) {
+      leaving.remove(member.node());
+    }
+    return known;
+  }
+
+  private void count(MemberRow member, int more) {
+    Map<NetworkId, Integer> counts = present.computeIfAbsent(member.node(), id -> new HashMap<>());
+    for (MemberRow.Address at : member.addresses()) {
+      counts.merge(at.network(), more, Integer::sum);
+      counts.remove(at.network(), 0);
+    }
+    if (counts.isEmpty()) {
+      present.remove(member.node());
+    }
+  }
+
+  /** Ingress, the attachable networks, and those of the members on the node's machine. */
+  Set<NetworkId> networksOf(NodeId node) {
+    Set<NetworkId> all = new HashSet<>(everywhere.keys().toList());
+    for (NodeId beside :
+        nodes.get(node.value()).map(row -> machines.get(row.address())).orElse(List.of(node))) {
+      all.addAll(present.getOrDefault(beside, Map.of()).keySet());
+    }
+    return all;
+  }
+
+  /** By node and by their ids, the members that leave. */
+  SortedMap<NodeId, SortedMap<String, Leaving>> leaving() {
+    return leaving;
+  }
+
+  /** See {@link RowSet#whole}. */
+  NetworkTable whole(Set<NetworkId> has, Set<Integer> leftOut) {
+    return new NetworkTable(
+        nodes.whole(has, leftOut),
+        networks.whole(has, leftOut),
+        services.whole(has, leftOut),
+        members.whole(has, leftOut),
+        localNetworks.whole(has, leftOut));
+  }
+
+  /** Of the table of a node with these networks. */
+  TableDigest digest(Set<NetworkId> has) {
+    long[] sums = new long[TableDigest.BUCKETS];
+    kinds.forEach(kind -> kind.addHashes(has, sums));
+    return TableDigest.of(sums);
+  }
+
+  /** See {@link RowSet#news}. */
+  NetworkTable news(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
+    return new NetworkTable(
+        nodes.news(had, has, removed),
+        networks.news(had, has, removed),
+        services.news(had, has, removed),
+        members.news(had, has, removed),
+        localNetworks.news(had, has, removed));
+  }
+
+  /** For a message of this step, to nodes that were last told these networks. */
+  TableBase base(ManagerMessage.Networks message, Set<NetworkId> had) {
+    Map<String, MemberRow> replaced = new HashMap<>();
+    if (!message.whole()) {
+      for (MemberRow row : message.put().members()) {
+        members.lastTold(row.id(), had).ifPresent(was -> replaced.put(row.id(), was));
+      }
+    }
+    return new TableBase(nodeIds, replaced);
+  }
+
+  void told() {
+    kinds.forEach(RowSet::told);
+  }
+}

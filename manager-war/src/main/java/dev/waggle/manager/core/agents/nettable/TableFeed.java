@@ -1,0 +1,95 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.manager.core.agents.nettable.SwarmTable.Leaving;
+import dev.waggle.model.id.NetworkId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** What one stream has been told of the network table. */
+final class TableFeed {
+  private final Optional<TableDigest> held;
+
+  /** The node's own leaving members of which it was told that they are drained. */
+  private final Set<String> drained = new HashSet<>();
+
+  private Optional<Set<NetworkId>> networks = Optional.empty();
+  private long wholeIndex = Long.MAX_VALUE;
+  private long sentIndex;
+
+  /**
+   * @param held the digest of the table that the node has
+   */
+  TableFeed(Optional<TableDigest> held) {
+    this.held = held;
+  }
+
+  /**
+   * The whole at first, then what has changed; empty if nothing has.
+   *
+   * @param now the node's networks
+   * @param leaving its own leaving members, by their ids
+   */
+  Optional<Networks> next(TableNews news, Set<NetworkId> now, Map<String, Leaving> leaving) {
+    Optional<Networks> message =
+        networks.isEmpty() ? Optional.of(news.whole(now, held)) : news.change(networks.get(), now);
+    networks = Optional.of(now);
+    drained.retainAll(leaving.keySet());
+    if (message.isPresent()) {
+      sentIndex = message.get().fence().index();
+      wholeIndex = Math.min(wholeIndex, sentIndex);
+    }
+    return message.map(this::withDrained);
+  }
+
+  /** A member stays drained when its row changes. Only then a node gets a message of its own. */
+  private Networks withDrained(Networks shared) {
+    List<MemberRow> rows = shared.put().members();
+    if (drained.isEmpty() || rows.stream().noneMatch(row -> drained.contains(row.id()))) {
+      return shared;
+    }
+    List<MemberRow> own =
+        rows.stream()
+            .map(row -> drained.contains(row.id()) ? row.withDuty(MemberRow.Duty.DRAINED) : row)
+            .toList();
+    return shared.withMembers(own);
+  }
+
+  /** Those that the node was last told. */
+  Set<NetworkId> networks() {
+    return networks.orElse(Set.of());
+  }
+
+  /** Whether the table of that index is one of this stream. */
+  boolean hasSent(long applied) {
+    return applied >= wholeIndex;
+  }
+
+  /** Whether the node, with the table of that index in effect, lacks nothing. */
+  boolean isNewest(long applied) {
+    return applied >= sentIndex;
+  }
+
+  /** Tells of the node's own leaving members that are drained now, each once. */
+  Optional<Networks> drained(
+      Collection<Leaving> leaving, Predicate<Leaving> isDrained, Fence fence) {
+    List<MemberRow> rows =
+        leaving.stream()
+            .filter(one -> !drained.contains(one.row().id()) && isDrained.test(one))
+            .map(one -> one.row().withDuty(MemberRow.Duty.DRAINED))
+            .toList();
+    rows.forEach(row -> drained.add(row.id()));
+    return rows.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Networks(fence, false, NetworkTable.EMPTY.withMembers(rows), List.of()));
+  }
+}

@@ -1,0 +1,300 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerMessage.Networks;
+import dev.waggle.dispatch.lean.TableBase;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.manager.core.agents.nettable.SwarmTable.Leaving;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Tells the network table to each stream whose node reports on networks. Confined to the control
+ * thread.
+ *
+ * <p>The table advances in steps. In a large swarm a step is followed by a rest that grows with
+ * what it has sent, and what changes meanwhile goes into one message. Nothing is sent or confirmed
+ * between steps, because a message says that the node has all changes up to its index.
+ */
+public final class TableFeeds {
+  private static final int MESSAGES_PER_MILLI = 5;
+
+  /** Many rows mean that more follow, and each step costs every node a change of its kernel. */
+  private static final int ROWS_PER_MILLI = 100;
+
+  /** A drain takes two steps or three. */
+  private static final int ROWS_PER_MILLI_IN_A_DRAIN = 500;
+
+  /** A task starts only when its node has its row, and a drain waits five seconds at most. */
+  private static final long LONGEST_REST_MILLIS = 2_000;
+
+  /** A new table is built so many tasks a step, so that writes and sessions get their turns. */
+  private static final int TASKS_PER_STEP = 2_000;
+
+  /** Then the steps are larger: drains wait for the table. */
+  private static final long LONGEST_BUILD_MILLIS = 1_000;
+
+  private static final SortedMap<String, Leaving> NONE_LEAVES = Collections.emptySortedMap();
+
+  private final Pace pace = new Pace();
+  private final NodeReports reports;
+  private final Impairments impairments;
+  private final Audience audience;
+  private final SortedMap<NodeId, TableFeed> feeds = new TreeMap<>();
+
+  /** Streams that have been told nothing, with the digests of the tables that their nodes hold. */
+  private final SortedMap<NodeId, Optional<TableDigest>> unfed = new TreeMap<>();
+
+  private Optional<SwarmTable> table = Optional.empty();
+  private long builtByMillis;
+  private long epoch;
+  private long steppedMillis = Long.MIN_VALUE;
+
+  /** What the leader knows of the nodes beside the state. */
+  public interface Audience {
+    boolean hasSession(NodeId node);
+
+    /** The nodes whose machines have left a probe unanswered; a set that never changes. */
+    Set<NodeId> silent();
+
+    /** Whether the nodes have had the time to find this leader. */
+    boolean isSettled(ClusterState state);
+  }
+
+  /** A message, whom it is for, and what all of these know. */
+  public record Delivery(List<NodeId> nodes, Networks message, TableBase base) {
+    /** How many rows it puts or removes. */
+    public int rows() {
+      NetworkTable put = message.put();
+      return put.nodes().size()
+          + put.services().size()
+          + put.members().size()
+          + message.removed().size();
+    }
+  }
+
+  public TableFeeds(NodeReports reports, Impairments impairments, Audience audience) {
+    this.reports = reports;
+    this.impairments = impairments;
+    this.audience = audience;
+  }
+
+  /**
+   * The node has a new stream, which has been told nothing.
+   *
+   * @param held the digest of the table that it has
+   */
+  public void opened(NodeId node, Optional<TableDigest> held) {
+    feeds.remove(node);
+    unfed.put(node, held);
+  }
+
+  public void closed(NodeId node) {
+    feeds.remove(node);
+    unfed.remove(node);
+    if (feeds.isEmpty() && unfed.isEmpty()) {
+      table = Optional.empty();
+      pace.clear();
+    }
+  }
+
+  /** Anything may differ in the next state: every stream gets the whole again. */
+  public void restored() {
+    impairments.releases().restored();
+    beginAnew();
+  }
+
+  private void beginAnew() {
+    feeds.keySet().forEach(node -> unfed.put(node, Optional.empty()));
+    feeds.clear();
+    table = Optional.empty();
+  }
+
+  public void applied(Applied entry) {
+    impairments.releases().applied(entry);
+    table.ifPresent(rows -> entry.events().forEach(event -> rows.applied(event, entry.state())));
+  }
+
+  /** What is to be sent now, in this order. */
+  public List<Delivery> news(ClusterState state, Fence fence, long nowMillis) {
+    if (!pace.allows(nowMillis)) {
+      return List.of();
+    }
+    steppedMillis = nowMillis;
+    List<Delivery> news = step(state, fence, nowMillis);
+    long messages = news.stream().mapToLong(one -> one.nodes().size()).sum();
+    long rows = news.stream().mapToLong(one -> (long) one.rows() * one.nodes().size()).sum();
+    boolean drains = table.filter(all -> !all.leaving().isEmpty()).isPresent();
+    long rest =
+        messages / MESSAGES_PER_MILLI
+            + rows / (drains ? ROWS_PER_MILLI_IN_A_DRAIN : ROWS_PER_MILLI);
+    pace.rest(feeds.size(), Math.min(rest, LONGEST_REST_MILLIS), nowMillis);
+    return news;
+  }
+
+  /** When a step that was put off is due; {@link Long#MAX_VALUE} if none was. */
+  public long nextMillis() {
+    return builds() && pace.nextMillis() == Long.MAX_VALUE ? steppedMillis : pace.nextMillis();
+  }
+
+  /** Until when the next step may be put off: drains and confirmations wait for it. */
+  public long latestStepMillis() {
+    return steppedMillis + (builds() ? 0 : LONGEST_REST_MILLIS);
+  }
+
+  private boolean builds() {
+    return table.isPresent() && feeds.isEmpty();
+  }
+
+  private List<Delivery> step(ClusterState state, Fence fence, long nowMillis) {
+    if (epoch != fence.epoch()) {
+      epoch = fence.epoch();
+      beginAnew(); // an agent may have refused the table of the swarm's earlier life
+    }
+    List<NodeId> fresh = unfed.keySet().stream().filter(node -> canBegin(state, node)).toList();
+    if (feeds.isEmpty() && fresh.isEmpty()) {
+      table = Optional.empty();
+      return List.of();
+    }
+    if (feeds.isEmpty() && !build(state, nowMillis)) {
+      return List.of();
+    }
+    fresh.forEach(
+        node -> feeds.put(node, new TableFeed(unfed.getOrDefault(node, Optional.empty()))));
+    fresh.forEach(unfed::remove);
+    fresh.forEach(node -> impairments.sentWhole(node, nowMillis));
+    List<Delivery> news = new ArrayList<>();
+    SwarmTable rows = table.orElseThrow();
+    if (rows.follow(state, audience.silent()) || !fresh.isEmpty()) {
+      tell(state, rows, fence, news);
+      rows.told();
+    }
+    feeds.forEach((node, feed) -> confirm(node, feed, fence, nowMillis));
+    impairments.confirmedAll(state, nowMillis);
+    if (!rows.leaving().isEmpty() && audience.isSettled(state)) {
+      droppedUpTo(state).ifPresent(dropped -> tellDrained(state, rows, dropped, fence, news));
+    }
+    return news;
+  }
+
+  /** Returns whether the table is complete. */
+  private boolean build(ClusterState state, long nowMillis) {
+    if (table.isEmpty()) {
+      table = Optional.of(new SwarmTable(state));
+      builtByMillis = nowMillis + LONGEST_BUILD_MILLIS;
+    }
+    int tasks = nowMillis < builtByMillis ? TASKS_PER_STEP : 4 * TASKS_PER_STEP;
+    return table.orElseThrow().build(state, audience.silent(), tasks);
+  }
+
+  private void confirm(NodeId node, TableFeed feed, Fence fence, long nowMillis) {
+    long applied = reports.applied(node).orElse(0L);
+    if (feed.hasSent(applied)) {
+      boolean isAll = feed.isNewest(applied);
+      impairments.confirmed(node, isAll ? fence.index() : applied, isAll, nowMillis);
+    }
+  }
+
+  private void tell(ClusterState state, SwarmTable rows, Fence fence, List<Delivery> news) {
+    TableNews messages = new TableNews(rows, fence, feeds.size() > Pace.FEW_NODES);
+    IdentityHashMap<Networks, Delivery> shared = new IdentityHashMap<>();
+    feeds.forEach(
+        (node, feed) -> {
+          if (state.nodes().contains(node)) {
+            Map<String, Leaving> own = rows.leaving().getOrDefault(node, NONE_LEAVES);
+            Set<NetworkId> had = feed.networks();
+            feed.next(messages, rows.networksOf(node), own)
+                .map(
+                    message ->
+                        shared.computeIfAbsent(
+                            message, first -> begun(first, rows.base(first, had), news)))
+                .ifPresent(delivery -> delivery.nodes().add(node));
+          }
+        });
+  }
+
+  private static Delivery begun(Networks message, TableBase base, List<Delivery> news) {
+    Delivery delivery = new Delivery(new ArrayList<>(), message, base);
+    news.add(delivery);
+    return delivery;
+  }
+
+  private void tellDrained(
+      ClusterState state,
+      SwarmTable rows,
+      Map<NetworkId, Long> dropped,
+      Fence fence,
+      List<Delivery> news) {
+    Predicate<Leaving> isDrained =
+        member ->
+            member.row().addresses().stream()
+                .allMatch(
+                    at -> dropped.getOrDefault(at.network(), Long.MAX_VALUE) >= member.since());
+    rows.leaving()
+        .forEach(
+            (node, own) ->
+                Optional.ofNullable(feeds.get(node))
+                    .filter(feed -> state.nodes().contains(node))
+                    .flatMap(feed -> feed.drained(own.values(), isDrained, fence))
+                    .ifPresent(
+                        message -> news.add(new Delivery(List.of(node), message, TableBase.NONE))));
+  }
+
+  /** A node's very first report is written before, so that it finds itself in its table. */
+  private boolean canBegin(ClusterState state, NodeId id) {
+    return reports.applied(id).isPresent()
+        && state
+            .nodes()
+            .get(id)
+            .filter(
+                node ->
+                    node.bookkeeping().network().isPresent()
+                        || !Features.isEnabled(state, Feature.OVERLAY_NETWORKS))
+            .isPresent();
+  }
+
+  /** The nodes that a leaving member waits for. One whose machine is silent has no session. */
+  private List<NodeId> balancers(ClusterState state) {
+    return state.nodes().stream()
+        .filter(
+            node ->
+                node.bookkeeping().network().filter(part -> part.reported().carries()).isPresent())
+        .map(Node::id)
+        .filter(audience::hasSession)
+        .toList();
+  }
+
+  /**
+   * For each network, the oldest table in effect on a node that balances on it. Empty while such a
+   * node has been told nothing: it may have any network.
+   */
+  private Optional<Map<NetworkId, Long>> droppedUpTo(ClusterState state) {
+    Map<NetworkId, Long> oldest = new HashMap<>();
+    for (NodeId node : balancers(state)) {
+      TableFeed feed = feeds.get(node);
+      if (feed == null) {
+        return Optional.empty();
+      }
+      long applied = reports.applied(node).orElse(0L);
+      feed.networks().forEach(network -> oldest.merge(network, applied, Math::min));
+    }
+    return Optional.of(oldest);
+  }
+}

@@ -1,0 +1,84 @@
+package dev.waggle.manager.core.commands.network;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What keeps networks from being removed, found in one pass over the state. */
+public final class NetworkUsers {
+  /** By the id of a network, its first user . */
+  private final Map<String, String> users = new TreeMap<>();
+
+  private final Optional<Service> publisher;
+
+  public NetworkUsers(ClusterState state) {
+    state.services().stream().forEach(this::add);
+    state.tasks().stream().forEach(task -> add(state, task));
+    state.nodes().stream().forEach(this::addGuests);
+    publisher = state.services().stream().filter(NetworkUsers::publishes).findFirst();
+  }
+
+  private void add(Service service) {
+    Stream.concat(
+            service.spec().taskTemplateOrEmpty().networksOrEmpty().stream(),
+            service.spec().networks().orElse(List.of()).stream())
+        .flatMap(config -> config.target().stream())
+        .forEach(id -> users.putIfAbsent(id, "service " + service.id()));
+  }
+
+  /** Tasks of a removed service do not count: {@code stack rm} removes the networks right after. */
+  private void add(ClusterState state, Task task) {
+    if (task.desiredState().isAfter(TaskState.COMPLETE)
+        || task.state().isTerminal()
+        || task.serviceId().flatMap(state.services()::get).isEmpty()) {
+      return;
+    }
+    task.attachmentsOrEmpty()
+        .forEach(on -> users.putIfAbsent(on.network().key(), "task " + task.id()));
+  }
+
+  private void addGuests(Node node) {
+    for (NodeNetwork.Guest guest : NetworkGuests.of(node)) {
+      String user = "container " + guest.id().substring(0, 12) + " on node " + node.hostname();
+      guest.addresses().forEach(at -> users.putIfAbsent(at.network().value(), user));
+    }
+  }
+
+  private static boolean publishes(Service service) {
+    return service.spec().endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().stream()
+        .anyMatch(port -> port.publishModeOrDefault() == PublishMode.INGRESS);
+  }
+
+  /** Why the network must stay, in Docker's words; empty if it may go. */
+  public Optional<String> whyNeeded(Network network) {
+    if (PredefinedNetworks.isPredefined(network)) {
+      return Optional.of(
+          "network "
+              + network.id()
+              + " ("
+              + network.name()
+              + ") is a swarm predefined network and cannot be removed");
+    }
+    if (network.spec().isIngress() && publisher.isPresent()) {
+      return Optional.of(
+          "ingress network cannot be removed because service "
+              + publisher.get().id()
+              + " depends on it");
+    }
+    return Optional.ofNullable(users.get(network.key()))
+        .map(user -> "network " + network.id() + " is in use by " + user);
+  }
+}

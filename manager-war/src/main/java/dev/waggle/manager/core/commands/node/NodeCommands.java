@@ -1,0 +1,145 @@
+package dev.waggle.manager.core.commands.node;
+
+import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
+import dev.waggle.manager.core.membership.cluster.DemotionRule;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.membership.cluster.OlderNodes;
+import dev.waggle.manager.core.membership.cluster.RoleStep;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.manager.core.state.decision.Unchanged;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.NodeSpec;
+import dev.waggle.model.spec.Role;
+import dev.waggle.model.validation.SpecNormalizer;
+import dev.waggle.model.validation.SpecValidator;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What clients do to nodes. */
+public final class NodeCommands {
+  private NodeCommands() {}
+
+  /**
+   * Changes availability, labels and the wanted role. A manager that becomes a worker loses its
+   * claim on a seat with the same entry; one that becomes a manager is promoted when it is ready.
+   *
+   * @param reference id, hostname or beginning of the id
+   * @param version that the client read
+   * @param sent the whole new spec
+   * @param log asked on the control thread: who votes, so that no demotion loses the majority
+   * @throws RejectedException when role or availability is no word that is known
+   */
+  public static Command<NodeId> update(
+      String reference, long version, NodeSpec sent, Supplier<LogMembers> log) {
+    SpecFaults.refuse(SpecValidator.node(sent));
+    NodeSpec spec = SpecNormalizer.node(sent);
+    return Command.of(
+        NodeId::new,
+        (draft, context) ->
+            References.node(draft.state(), reference)
+                .then(node -> update(draft, node, version, spec, log, context)));
+  }
+
+  private static Verdict<NodeId> update(
+      Draft draft,
+      Node node,
+      long version,
+      NodeSpec spec,
+      Supplier<LogMembers> log,
+      DecisionContext context) {
+    boolean demotes = node.spec().wantedRole() == Role.MANAGER && spec.wantedRole() == Role.WORKER;
+    Optional<Rejection> refusal =
+        demotes
+            ? DemotionRule.refusal(draft.state(), node, log.get())
+            : OlderNodes.refusal(draft.state(), node, spec.wantedRole());
+    refusal =
+        refusal
+            .or(() -> MixedAddresses.ofPromotion(draft.state(), node, spec.wantedRole()))
+            .or(() -> SpecFaults.newLabel(Labels.faults(spec), () -> Labels.faults(node.spec())))
+            .or(() -> PolicyAdmission.refusal(draft, context, node, spec));
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    if (!draft.isCurrent(node, version)) {
+      return Verdict.refused(Rejection.outOfSequence());
+    }
+    Node changed = node.withSpec(spec).withUpdatedAt(context.wallClock());
+    draft.put(
+        NodePins.relabelled(
+            draft.state(),
+            node,
+            changed.withBookkeeping(inRole(node, spec.wantedRole(), demotes))));
+    return Verdict.accepted(node.id());
+  }
+
+  /**
+   * Changes the availability and nothing else.
+   *
+   * @param version that the client saw, if the change depends on it
+   */
+  public static Command<NodeId> setAvailability(
+      String reference, Availability wanted, Optional<Long> version) {
+    return Command.of(
+        NodeId::new,
+        (draft, context) ->
+            References.node(draft.state(), reference)
+                .then(node -> setAvailability(draft, node, wanted, version, context)));
+  }
+
+  private static Verdict<NodeId> setAvailability(
+      Draft draft,
+      Node node,
+      Availability wanted,
+      Optional<Long> version,
+      DecisionContext context) {
+    Optional<Rejection> refusal = Unchanged.since(draft, node, "node " + node.hostname(), version);
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    if (node.spec().availabilityOrDefault() != wanted) {
+      draft.put(
+          node.withSpec(node.spec().withAvailability(wanted)).withUpdatedAt(context.wallClock()));
+    }
+    return Verdict.accepted(node.id());
+  }
+
+  /**
+   * A raft id never returns: a manager that is wanted again while it is being demoted becomes a
+   * worker first, and is promoted in that very entry.
+   */
+  private static Node.Bookkeeping inRole(Node node, Role wanted, boolean demotes) {
+    Node.Bookkeeping kept = node.bookkeeping();
+    if (demotes) {
+      return kept.withRaft(Optional.empty(), Optional.empty())
+          .withMembership(Node.Bookkeeping.ACCEPTED);
+    }
+    return wanted == Role.MANAGER && RoleStep.isBeingDemoted(node)
+        ? kept.withMembership(Node.Bookkeeping.PENDING)
+        : kept;
+  }
+
+  /**
+   * Removes a node that is not a manager. Its certificate stays refused; what ran on it is
+   * orphaned.
+   *
+   * @param force also one that is ready
+   */
+  public static Command<NodeId> remove(String reference, boolean force) {
+    return Command.of(
+        NodeId::new,
+        (draft, context) ->
+            References.node(draft.state(), reference)
+                .then(node -> NodeRemoval.decide(draft, node, force, context)));
+  }
+}

@@ -1,0 +1,102 @@
+package dev.waggle.manager.core.commands.node;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.Role;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Takes a node out of the cluster, in one transaction with all that follows from it. */
+final class NodeRemoval {
+  // A certificate is remembered for a while after it has run out, as the reference system does.
+  private static final Duration REMEMBERED = Duration.ofDays(7);
+
+  private static final String DELETED = "Task belonged to a node that has been deleted";
+
+  private NodeRemoval() {}
+
+  static Verdict<NodeId> decide(Draft draft, Node node, boolean force, DecisionContext context) {
+    Optional<Rejection> refusal = refusal(node, force);
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    draft.state().cluster().ifPresent(cluster -> draft.put(refusing(cluster, node, context)));
+    boolean isLost =
+        node.status().state() == NodeState.DOWN && !NodeStanding.hasLeft(draft.state(), node.id());
+    String why = isLost ? RestartRule.LOST : DELETED;
+    draft.state().tasksOn(node.id()).stream()
+        .filter(task -> task.state().isBefore(TaskState.COMPLETE))
+        .forEach(task -> draft.put(orphaned(task, why, context)));
+    draft.remove(node);
+    return Verdict.accepted(node.id());
+  }
+
+  private static Optional<Rejection> refusal(Node node, boolean force) {
+    if (node.spec().wantedRole() == Role.MANAGER && node.bookkeeping().raftId().isPresent()) {
+      return Optional.of(
+          Rejection.failedPrecondition(
+              "node "
+                  + node.id()
+                  + " is a cluster manager and is a member of the raft cluster. It must be demoted"
+                  + " to worker before removal"));
+    }
+    if (!force && (node.status().state() == NodeState.READY || NodeStanding.isStarting(node))) {
+      return Optional.of(
+          Rejection.failedPrecondition("node " + node.id() + " is not down and can't be removed"));
+    }
+    return force ? Optional.empty() : pinned(node);
+  }
+
+  /** A machine that has joined anew, or an old manager after a restore, still has its data. */
+  private static Optional<Rejection> pinned(Node node) {
+    return Optional.of(Labels.pins(node.spec()))
+        .filter(volumes -> !volumes.isEmpty())
+        .map(
+            volumes ->
+                Rejection.failedPrecondition(
+                    "node %s has the pinned %s %s: without it tasks start elsewhere, with empty volumes. Scale their services to 0 and move each label %sNAME to the node with the data, or give the data up with --force"
+                        .formatted(
+                            node.displayName(),
+                            Words.plural(volumes.size(), "volume"),
+                            Words.names(volumes),
+                            Label.PIN.key())));
+  }
+
+  private static Cluster refusing(Cluster cluster, Node node, DecisionContext context) {
+    long now = context.clusterMillis();
+    Map<String, Long> refused = new TreeMap<>(cluster.bookkeeping().removedNodes());
+    refused.values().removeIf(until -> until < now);
+    refused.put(
+        node.id().value(),
+        now + cluster.spec().nodeCertExpiry().toMillis() + REMEMBERED.toMillis());
+    return cluster
+        .withBookkeeping(cluster.bookkeeping().withRemovedNodes(refused))
+        .withUpdatedAt(context.wallClock());
+  }
+
+  private static Task orphaned(Task task, String why, DecisionContext context) {
+    return Stamps.observed(
+        task,
+        task.status()
+            .withState(TaskState.ORPHANED)
+            .withMessage(why)
+            .withTimestamp(context.wallClock()),
+        context);
+  }
+}

@@ -1,0 +1,98 @@
+package dev.waggle.manager.core.commands.payload;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.model.id.ConfigId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.spec.ConfigSpec;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.validation.SpecNormalizer;
+import dev.waggle.model.validation.SpecValidator;
+import java.util.Optional;
+
+/** What clients do to configs. */
+public final class ConfigCommands {
+  static final PayloadKind<ConfigId, Config> CONFIG =
+      new PayloadKind<>(
+          "config",
+          Feature.REPLACED_CONFIGS,
+          ConfigId::new,
+          References::config,
+          ClusterState::configNamed,
+          ClusterState::supersededConfigs,
+          ClusterState::servicesUsing);
+
+  private ConfigCommands() {}
+
+  /**
+   * Creates a config. If it and the one that has its name carry the label {@link
+   * dev.waggle.model.policy.Label#ON_CHANGE}, it is a {@link #replace}.
+   *
+   * @throws RejectedException when the spec is faulty
+   */
+  public static Command<ConfigId> create(ConfigSpec sent) {
+    SpecFaults.refuse(SpecValidator.config(sent));
+
+    ConfigSpec spec = SpecNormalizer.config(sent);
+    return Command.of(
+        ConfigId::new, (draft, context) -> CONFIG.create(draft, newConfig(spec, context), context));
+  }
+
+  static Config newConfig(ConfigSpec spec, DecisionContext context) {
+    return new Config(
+        new ConfigId(context.freshId()),
+        Version.NONE,
+        context.wallClock(),
+        context.wallClock(),
+        spec);
+  }
+
+  /**
+   * Changes the labels. With the label {@link dev.waggle.model.policy.Label#ON_CHANGE}, other bytes
+   * make a new config of the same name.
+   *
+   * @param reference id, name or beginning of the id
+   * @param version that the client read
+   * @param sent the whole new spec; without bytes, they stay
+   */
+  public static Command<ConfigId> update(String reference, long version, ConfigSpec sent) {
+    return CONFIG.update(
+        reference,
+        version,
+        sent,
+        context ->
+            SpecValidator.config(sent)
+                .map(fault -> Verdict.<Config>refused(SpecFaults.rejection(fault)))
+                .orElseGet(
+                    () -> Verdict.accepted(newConfig(SpecNormalizer.config(sent), context))));
+  }
+
+  /**
+   * Gives the name other bytes, and updates every service that uses it in the same transaction.
+   *
+   * @param version that the client saw, if the change depends on it
+   */
+  public static Command<Replaced> replace(String reference, Payload data, Optional<Long> version) {
+    return CONFIG
+        .replacing()
+        .command(
+            reference,
+            version,
+            (stored, context) -> {
+              ConfigSpec spec = stored.spec().withData(Optional.of(data));
+              return Replacing.checked(SpecValidator.config(spec), newConfig(spec, context));
+            });
+  }
+
+  /** Removes a config that no service's spec uses. */
+  public static Command<ConfigId> remove(String reference) {
+    return CONFIG.remove(reference);
+  }
+}

@@ -1,0 +1,235 @@
+package dev.waggle.manager.core.commands.payload;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.PayloadIds;
+import dev.waggle.manager.core.state.PayloadSize;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.PayloadSpec;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * What is decided on secrets and configs alike; as kinds they differ in their word and where they
+ * are found.
+ *
+ * @param word what Docker's messages call one
+ * @param replacement the feature that replacing one needs
+ * @param id an identity from its text
+ * @param meant the one that a client's reference means
+ * @param named the one of this name, in either case
+ * @param superseded all whose name a newer one has
+ * @param users services whose spec uses it
+ */
+record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
+    String word,
+    Feature replacement,
+    Function<String, I> id,
+    BiFunction<ClusterState, String, Verdict<T>> meant,
+    BiFunction<ClusterState, String, Optional<T>> named,
+    Function<ClusterState, List<T>> superseded,
+    BiFunction<ClusterState, I, List<Service>> users) {
+
+  /** Stores a new one under a name that is free, or replaces one if both have the label. */
+  Verdict<I> create(Draft draft, T created, DecisionContext context) {
+    Optional<T> holder = named.apply(draft.state(), created.name());
+    Optional<Rejection> fault = labelFault(created.spec(), holder);
+    if (fault.isPresent()) {
+      return Verdict.refused(fault.get());
+    }
+    if (holder.isPresent()) {
+      T stored = holder.get();
+      boolean replaces =
+          stored.name().equals(created.name())
+              && Replacing.isAskedBy(stored.spec())
+              && Replacing.isAskedBy(created.spec());
+      return replaces
+          ? replacing()
+              .everywhere(draft, stored, created, context)
+              .then(replaced -> Verdict.accepted(id.apply(replaced.id())))
+          : Verdict.refused(PayloadRules.nameTaken(word, created.name()));
+    }
+    Optional<Rejection> refusal =
+        PayloadRules.full(draft.state(), PayloadSize.of(created))
+            .or(() -> admit(draft, holder, created, context));
+    return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, created);
+  }
+
+  private Optional<Rejection> labelFault(PayloadSpec sent, Optional<T> stored) {
+    return SpecFaults.newLabel(
+        Labels.faults(sent), () -> stored.map(old -> Labels.faults(old.spec())).orElse(List.of()));
+  }
+
+  /** The last check of each write. A request may bring only the labels, or only the bytes. */
+  Optional<Rejection> admit(Draft draft, Optional<T> stored, T next, DecisionContext context) {
+    return labelFault(next.spec(), stored)
+        .or(() -> RegistrySecrets.admit(draft, context, stored.map(T::spec), next.spec()))
+        .or(
+            () ->
+                next.spec()
+                    .driverName()
+                    .flatMap(
+                        any ->
+                            neededByVolume(draft.state(), next.name())
+                                .or(
+                                    () ->
+                                        Features.require(draft, context, Feature.SECRET_DRIVERS))));
+  }
+
+  /** A driver gives its values only to tasks. */
+  private static Optional<Rejection> neededByVolume(ClusterState state, String secret) {
+    return state.volumes().stream()
+        .filter(
+            volume ->
+                volume.bookkeeping().secrets().values().stream().anyMatch(secret::equalsIgnoreCase))
+        .findFirst()
+        .map(
+            volume ->
+                Rejection.invalidArgument(
+                    "volume "
+                        + volume.name()
+                        + " uses secret "
+                        + secret
+                        + ": create it without a driver"));
+  }
+
+  Replacing<I, T> replacing() {
+    return new Replacing<>(this);
+  }
+
+  /**
+   * Changes the labels to those of the spec that was sent, which must be the same otherwise. With
+   * the label, other bytes make a new object. No service changes then: {@code stack deploy} sends
+   * the new id next, with the rest of the spec, so that one rollback restores both.
+   *
+   * @param made a new object of the spec that was sent, or why there can be none
+   */
+  Command<I> update(
+      String reference,
+      long version,
+      PayloadSpec sent,
+      Function<DecisionContext, Verdict<T>> made) {
+
+    return Command.of(
+        id,
+        (draft, context) ->
+            meant
+                .apply(draft.state(), reference)
+                .then(
+                    stored ->
+                        labelFault(sent, Optional.of(stored))
+                            .map(Verdict::<T>refused)
+                            .orElse(Verdict.accepted(stored)))
+                .then(
+                    stored ->
+                        asksForNewOne(stored, sent)
+                            ? made.apply(context)
+                                .then(next -> renew(draft, stored, version, next, context))
+                            : relabel(draft, stored, version, sent, context)));
+  }
+
+  private boolean asksForNewOne(T stored, PayloadSpec sent) {
+    return Replacing.isAskedBy(sent)
+        && stored.name().equals(sent.nameOrEmpty())
+        && (PayloadRules.hasOtherData(stored.spec(), sent)
+            || PayloadRules.hasOtherDriver(stored.spec(), sent));
+  }
+
+  private Verdict<I> renew(Draft draft, T stored, long version, T next, DecisionContext context) {
+    return replacing()
+        .superseded(stored)
+        .or(() -> PayloadRules.outOfSequence(draft, stored, version))
+        .map(Verdict::<I>refused)
+        .orElseGet(() -> replacing().takeOver(draft, stored, next, context));
+  }
+
+  private Verdict<I> relabel(
+      Draft draft, T stored, long version, PayloadSpec sent, DecisionContext context) {
+    T changed = stored.labelled(sent.labelsOrEmpty(), context.wallClock());
+    long more = PayloadSize.of(changed) - PayloadSize.of(stored);
+    Optional<Rejection> refusal =
+        replacing()
+            .superseded(stored)
+            .or(() -> PayloadRules.notOnlyLabels(stored.spec(), sent))
+            .or(() -> PayloadRules.outOfSequence(draft, stored, version))
+            .or(() -> more > 0 ? PayloadRules.full(draft.state(), more) : Optional.empty())
+            .or(() -> admit(draft, Optional.of(stored), changed, context));
+    return refusal.isPresent() ? Verdict.refused(refusal.get()) : put(draft, changed);
+  }
+
+  private Verdict<I> put(Draft draft, T object) {
+    draft.put(object);
+    return Verdict.accepted(idOf(object));
+  }
+
+  /** Removes all contents of a name, if no service's spec uses one; a superseded id only itself. */
+  Command<I> remove(String reference) {
+    return Command.of(
+        id,
+        (draft, context) ->
+            meant.apply(draft.state(), reference).then(stored -> remove(draft, stored)));
+  }
+
+  private Verdict<I> remove(Draft draft, T stored) {
+    List<T> all = stored.isSuperseded() ? List.of(stored) : contents(draft.state(), stored);
+    Optional<Rejection> refusal =
+        PayloadRules.inUse(word, stored.name(), usersOf(draft.state(), all))
+            .or(() -> PayloadRules.inUse(word, stored.name(), heldUsersOf(draft.state(), all)));
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    all.forEach(draft::remove);
+    return Verdict.accepted(idOf(stored));
+  }
+
+  /** The current one, and those that had its name before. */
+  List<T> contents(ClusterState state, T current) {
+    return Stream.concat(
+            Stream.of(current),
+            superseded.apply(state).stream().filter(old -> old.name().equals(current.name())))
+        .toList();
+  }
+
+  /** Services whose spec uses one of these, in the order of their ids. */
+  List<Service> usersOf(ClusterState state, List<T> objects) {
+    SortedMap<ServiceId, Service> found = new TreeMap<>();
+    objects.forEach(
+        one -> users.apply(state, idOf(one)).forEach(user -> found.put(user.id(), user)));
+    return List.copyOf(found.values());
+  }
+
+  /** While an update is held, new tasks are made from the previous spec. */
+  private List<Service> heldUsersOf(ClusterState state, List<T> objects) {
+    List<String> ids = objects.stream().map(T::key).toList();
+    return state.servicesWithPolicies().stream()
+        .filter(Service::previousSpecServes)
+        .filter(
+            held ->
+                !Collections.disjoint(
+                    ids, PayloadIds.of(TaskFactory.inForce(held).spec().taskTemplateOrEmpty())))
+        .toList();
+  }
+
+  I idOf(T object) {
+    return id.apply(object.key());
+  }
+}

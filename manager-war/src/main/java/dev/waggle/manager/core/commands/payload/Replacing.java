@@ -1,0 +1,170 @@
+package dev.waggle.manager.core.commands.payload;
+
+import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ObjectRef;
+import dev.waggle.manager.core.state.PayloadSize;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Unchanged;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.PayloadReferences;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.validation.Violation;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/**
+ * How a secret or config changes under its name: a new object takes over the name, and the old one
+ * keeps its id and bytes. So bytes never change under an id, and a rollback restores the old ones.
+ */
+record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T> kind) {
+
+  private static final String REPLACE = "replace";
+
+  /** Whether the spec has the label that lets Docker's requests replace. */
+  static boolean isAskedBy(PayloadSpec spec) {
+    return REPLACE.equals(spec.labelsOrEmpty().get(Label.ON_CHANGE.key()));
+  }
+
+  /**
+   * Gives the name other bytes, with or without the label, and updates the services that use it.
+   *
+   * @param version that the client saw, if the change depends on it
+   * @param renewed a new object like the stored one but for its bytes, or why there can be none
+   */
+  Command<Replaced> command(
+      String reference,
+      Optional<Long> version,
+      BiFunction<T, DecisionContext, Verdict<T>> renewed) {
+    return Command.of(
+        Replaced::parse,
+        (draft, context) ->
+            kind.meant()
+                .apply(draft.state(), reference)
+                .then(stored -> unchanged(draft, stored, version))
+                .then(
+                    stored ->
+                        renewed
+                            .apply(stored, context)
+                            .then(next -> everywhere(draft, stored, next, context))));
+  }
+
+  private Verdict<T> unchanged(Draft draft, T stored, Optional<Long> version) {
+    return superseded(stored)
+        .or(() -> Unchanged.since(draft, stored, kind.word() + " " + stored.name(), version))
+        .map(Verdict::<T>refused)
+        .orElseGet(() -> Verdict.accepted(stored));
+  }
+
+  /** Why it cannot be changed: it is only kept for those who still use it. */
+  Optional<Rejection> superseded(T stored) {
+    return stored
+        .bookkeeping()
+        .map(
+            mark ->
+                Rejection.conflict(
+                    "%s %s has been replaced: the name %s has a newer id"
+                        .formatted(kind.word(), stored.key(), stored.name())));
+  }
+
+  /** Replaces the object, and its id in the spec of every service. A job does not run for that. */
+  Verdict<Replaced> everywhere(Draft draft, T stored, T next, DecisionContext context) {
+    if (stored.spec().hasContentOf(next.spec())) {
+      return relabelled(draft, stored, next.spec().labelsOrEmpty(), context);
+    }
+    List<T> former = kind.contents(draft.state(), stored);
+    Set<String> ids = former.stream().map(T::key).collect(Collectors.toSet());
+    List<Service> users = kind.usersOf(draft.state(), former);
+    Optional<Rejection> refusal =
+        users.stream()
+            .flatMap(
+                user -> SpecChange.justRolledBack(draft, user).or(() -> inUpdate(user)).stream())
+            .findFirst();
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    return takeOver(draft, stored, next, context)
+        .then(
+            id -> {
+              for (Service service : users) {
+                ServiceSpec spec = PayloadReferences.moved(service.spec(), ids, next.key());
+                draft.put(SpecChange.onTop(draft, service, spec, context));
+              }
+              return Verdict.accepted(new Replaced(next.key(), true));
+            });
+  }
+
+  Verdict<Replaced> relabelled(
+      Draft draft, T stored, Map<String, String> labels, DecisionContext context) {
+    T changed = stored.labelled(labels, context.wallClock());
+    Optional<Rejection> refusal =
+        PayloadRules.full(draft.state(), PayloadSize.of(changed) - PayloadSize.of(stored))
+            .or(() -> kind.admit(draft, Optional.of(stored), changed, context));
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    if (!labels.equals(stored.spec().labelsOrEmpty())) {
+      draft.put(changed);
+    }
+    return Verdict.accepted(new Replaced(stored.key(), false));
+  }
+
+  /**
+   * Another update would resume a paused one, and make its unproven spec the one to roll back to. A
+   * rollback is no obstacle, so there is always a way on.
+   */
+  private static Optional<Rejection> inUpdate(Service service) {
+    return service
+        .updateStatus()
+        .filter(any -> !service.spec().isJob())
+        .map(UpdateStatus::state)
+        .filter(state -> state == UpdateState.UPDATING || state == UpdateState.PAUSED)
+        .map(
+            state ->
+                Rejection.conflict(
+                    "the update of service "
+                        + service.name()
+                        + (state == UpdateState.PAUSED
+                            ? " is paused: fix it"
+                            : " is under way: wait for it")
+                        + " or roll it back, then replace again"));
+  }
+
+  /** Replaces the object and touches no service. */
+  Verdict<I> takeOver(Draft draft, T stored, T next, DecisionContext context) {
+    // An older manager would drop the mark, and have two objects of one name.
+    Optional<Rejection> refusal =
+        PayloadRules.full(
+                draft.state(),
+                draft.state().find(ObjectRef.of(next)).isPresent() ? 0 : PayloadSize.of(next))
+            .or(() -> kind.admit(draft, Optional.of(stored), next, context))
+            .or(() -> Features.require(draft, context, kind.replacement()));
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    draft.put(stored.supersededBy(next.key(), context.wallClock()));
+    draft.put(next);
+    return Verdict.accepted(kind.idOf(next));
+  }
+
+  /** The fault of new bytes, as a refusal that names the field. */
+  static <T> Verdict<T> checked(Optional<Violation> fault, T next) {
+    return fault
+        .map(found -> Verdict.<T>refused(Rejection.badParameter("invalid Data: " + found.text())))
+        .orElseGet(() -> Verdict.accepted(next));
+  }
+}

@@ -1,0 +1,103 @@
+package dev.waggle.manager.core.commands.payload;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.ConfigId;
+import dev.waggle.model.id.SecretId;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.ConfigSpec;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.stack.StackContent;
+import dev.waggle.model.validation.SpecNormalizer;
+import dev.waggle.model.validation.SpecValidator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The secrets and configs of a stack, which change under their names without a label. */
+public final class StackPayloads {
+  private StackPayloads() {}
+
+  /** The current secret or config with the name of that spec. */
+  public static Optional<PayloadSpec> current(ClusterState state, boolean secret, String name) {
+    return secret
+        ? state.secretNamed(name).map(Secret::spec)
+        : state.configNamed(name).map(Config::spec);
+  }
+
+  /** The spec that a revision remembers; empty if its object was removed. */
+  public static Optional<PayloadSpec> of(ClusterState state, StackContent.Owned owned) {
+    return owned.secret()
+        ? state
+            .secrets()
+            .get(new SecretId(owned.id()))
+            .map(found -> found.spec().withLabels(owned.labels()))
+        : state
+            .configs()
+            .get(new ConfigId(owned.id()))
+            .map(found -> found.spec().withLabels(owned.labels()));
+  }
+
+  /**
+   * Gives the name this content, and touches no service.
+   *
+   * @throws RejectedException when the spec is faulty
+   */
+  public static Verdict<?> put(Draft draft, PayloadSpec sent, DecisionContext context) {
+    if (sent instanceof SecretSpec secret) {
+      SpecFaults.refuse(SpecValidator.secret(secret));
+      return put(
+          SecretCommands.SECRET,
+          draft,
+          SecretCommands.newSecret(SpecNormalizer.secret(secret), context),
+          context);
+    }
+    ConfigSpec config = (ConfigSpec) sent;
+    SpecFaults.refuse(SpecValidator.config(config));
+    return put(
+        ConfigCommands.CONFIG,
+        draft,
+        ConfigCommands.newConfig(SpecNormalizer.config(config), context),
+        context);
+  }
+
+  private static <I, T extends StoredObject & PayloadObject<T>> Verdict<I> put(
+      PayloadKind<I, T> kind, Draft draft, T made, DecisionContext context) {
+    T stored = kind.named().apply(draft.state(), made.name()).orElse(null);
+    if (stored == null || !stored.name().equals(made.name())) {
+      return kind.create(draft, made, context);
+    }
+    Map<String, String> labels = made.spec().labelsOrEmpty();
+    boolean own =
+        Objects.equals(labels.get(Labels.STACK), stored.spec().labelsOrEmpty().get(Labels.STACK));
+    if (stored.spec().hasContentOf(made.spec())) {
+      return own
+          ? kind.replacing()
+              .relabelled(draft, stored, labels, context)
+              .then(same -> Verdict.accepted(kind.idOf(stored)))
+          : Verdict.accepted(kind.idOf(stored));
+    }
+    if (!own && !Replacing.isAskedBy(made.spec())) {
+      return Verdict.refused(
+          Rejection.badParameter(
+              "it exists with other content, and is not of this stack: give it another name, or declare it external"));
+    }
+    // A content that returns gets its old id, so the tasks that still have it are not replaced.
+    T next =
+        kind.contents(draft.state(), stored).stream()
+            .filter(old -> old.spec().hasContentOf(made.spec()))
+            .findFirst()
+            .map(old -> old.revived().labelled(labels, context.wallClock()))
+            .orElse(made);
+    return kind.replacing().takeOver(draft, stored, next, context);
+  }
+}

@@ -1,0 +1,152 @@
+package dev.waggle.manager.core.commands.service;
+
+import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Unchanged;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.validation.ImageReference;
+import dev.waggle.model.validation.SpecValidator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A change of the few fields of a service that an operator may change. The leader merges it into
+ * the spec that it has, so nothing else changes, the stored registry credentials included.
+ *
+ * @param image another tag or digest of the repository that the service has
+ * @param force replaces the tasks, even if nothing else changes
+ * @param version that the client saw, if the change depends on it
+ */
+public record ServiceAdjustment(
+    Optional<Long> replicas, Optional<String> image, boolean force, Optional<Long> version) {
+  /** {@code docker stack deploy} takes a service's image to be the file's while this says so. */
+  static final String STACK_IMAGE = "com.docker.stack.image";
+
+  /**
+   * Makes the change. One that changes nothing keeps the previous spec.
+   *
+   * @param reference id, name or beginning of the id
+   * @throws RejectedException 400 when nothing is named or a value is faulty
+   */
+  public Command<ServiceId> command(String reference) {
+    Optional<String> fault = fault();
+    if (fault.isPresent()) {
+      throw new RejectedException(Rejection.badParameter(fault.get()));
+    }
+    return Command.of(
+        ServiceId::new,
+        (draft, context) ->
+            References.service(draft.state(), reference)
+                .then(service -> change(draft, service, context)));
+  }
+
+  private Optional<String> fault() {
+    if (replicas.isEmpty() && image.isEmpty() && !force) {
+      return Optional.of("nothing to change: set Replicas, Image, Force or Rollback");
+    }
+    return replicas
+        .filter(count -> count < 0 || count > SpecValidator.MOST_REPLICAS)
+        .map(count -> "invalid Replicas: must be between 0 and " + SpecValidator.MOST_REPLICAS)
+        .or(
+            () ->
+                image
+                    .filter(text -> ImageReference.repository(text).isEmpty())
+                    .map(
+                        text ->
+                            "invalid Image: write it as name:tag, with the name in lower case"));
+  }
+
+  private Verdict<ServiceId> change(Draft draft, Service service, DecisionContext context) {
+    Optional<Rejection> refusal =
+        Unchanged.since(draft, service, "service " + service.name(), version)
+            .or(() -> SpecChange.justRolledBack(draft, service))
+            .or(() -> notReplicated(service))
+            .or(() -> autoscales(service))
+            .or(() -> otherRepository(service));
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    ServiceSpec spec = restarted(withImage(scaled(service.spec())));
+    return spec.equals(service.spec())
+        ? Verdict.accepted(service.id())
+        : ClientWrite.FORWARD.store(
+            draft, SpecChange.onTop(draft, service, spec, context), context);
+  }
+
+  private Optional<Rejection> notReplicated(Service service) {
+    return UpdateChecks.refuseUnless(
+        replicas.isEmpty() || service.spec().isReplicated(),
+        Rejection.badParameter(
+            "invalid Replicas: only a replicated service can be scaled, and the mode of "
+                + service.name()
+                + " is "
+                + service.spec().modeOrDefault().apiName()));
+  }
+
+  private Optional<Rejection> autoscales(Service service) {
+    long present = service.spec().replicas();
+    return replicas
+        .filter(count -> count != 0 && present != 0 && count != present)
+        .flatMap(any -> service.policies().autoscale())
+        .map(
+            policy ->
+                Rejection.badParameter(
+                    "invalid Replicas: " + policy.whyItHas(service.name(), present)));
+  }
+
+  private Optional<Rejection> otherRepository(Service service) {
+    Optional<String> own = ImageReference.repository(imageOf(service.spec()));
+    return image
+        .filter(wanted -> !ImageReference.repository(wanted).equals(own))
+        .map(
+            wanted ->
+                Rejection.badParameter(
+                    "invalid Image: "
+                        + own.map(name -> "it must be a tag or digest of " + name)
+                            .orElse("this service names its image by id")
+                        + ". For another repository use \"docker service update --image\""));
+  }
+
+  private ServiceSpec scaled(ServiceSpec spec) {
+    return replicas.filter(count -> count != spec.replicas()).map(spec::withReplicas).orElse(spec);
+  }
+
+  private ServiceSpec withImage(ServiceSpec spec) {
+    if (image.isEmpty() || isSameImage(image.get(), imageOf(spec))) {
+      return spec;
+    }
+    Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+    boolean ofStack = labels.replace(STACK_IMAGE, image.get()) != null;
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    return (ofStack ? spec.withLabels(labels) : spec)
+        .withTaskTemplate(task.withContainerSpec(task.containerOrEmpty().withImage(image)));
+  }
+
+  /** The tag that the service has keeps its pinned digest: a form sends it back without one. */
+  private static boolean isSameImage(String wanted, String stored) {
+    return ImageReference.hasDigest(wanted)
+        ? wanted.equals(stored)
+        : ImageReference.tag(wanted).equals(ImageReference.tag(stored));
+  }
+
+  private ServiceSpec restarted(ServiceSpec spec) {
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    return force
+        ? spec.withTaskTemplate(task.withForceUpdate(Optional.of(task.forceUpdateOrZero() + 1)))
+        : spec;
+  }
+
+  static String imageOf(ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.waggle.manager.core.commands.service;
+
+import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
+import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
+import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Unchanged;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.validation.ImageReference;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A return to the previous spec that sends no spec. An operator may only undo what an operator may
+ * do: else a rollback would bring back a mount, a capability or a password that an administrator
+ * took away.
+ *
+ * @param version that the client saw, if the change depends on it
+ * @param administrator whether the caller may have any spec
+ */
+public record ServiceRollback(Optional<Long> version, boolean administrator) {
+
+  /** Goes back, at the pace of the rollback config. */
+  public Command<ServiceId> command(String reference) {
+    return Command.of(
+        ServiceId::new,
+        (draft, context) ->
+            References.service(draft.state(), reference)
+                .then(service -> goBack(draft, service, context)));
+  }
+
+  private Verdict<ServiceId> goBack(Draft draft, Service service, DecisionContext context) {
+    // What "previous" means is only known of a committed service.
+    Optional<Long> seen = version.or(() -> Optional.of(service.version().index()));
+    Optional<Service> back = SpecChange.back(service, context);
+    Optional<Rejection> refusal =
+        Unchanged.since(draft, service, "service " + service.name(), seen)
+            .or(() -> UpdateChecks.refuseUnless(back.isPresent(), noPreviousSpec(service)))
+            .or(() -> UpdateChecks.refuseUnless(mayUndo(service), beyondRole(service)))
+            .or(() -> back.flatMap(wanted -> obstacle(draft, service, wanted)));
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    Service wanted = back.orElseThrow();
+    return ClientWrite.ROLLBACK.store(
+        draft, administrator ? wanted : withCredentialsOf(service, wanted), context);
+  }
+
+  private boolean mayUndo(Service service) {
+    return administrator || isOpenToOperators(service);
+  }
+
+  /** Whether the previous spec differs only in replicas, restarts, and the tag of the image. */
+  public static boolean isOpenToOperators(Service service) {
+    return service
+        .previousSpec()
+        .filter(previous -> isSameRepository(previous, service.spec()))
+        .filter(previous -> isSameOtherwise(previous, service.spec()))
+        .isPresent();
+  }
+
+  private static boolean isSameRepository(ServiceSpec one, ServiceSpec other) {
+    String image = ServiceAdjustment.imageOf(one);
+    String otherImage = ServiceAdjustment.imageOf(other);
+    Optional<String> repository = ImageReference.repository(image);
+    return image.equals(otherImage)
+        || (repository.isPresent() && repository.equals(ImageReference.repository(otherImage)));
+  }
+
+  private static boolean isSameOtherwise(ServiceSpec one, ServiceSpec other) {
+    return SpecEquivalence.sameButForPlacement(task(one), task(other))
+        && placement(one).equals(placement(other))
+        && SpecEquivalence.same(one.endpointSpec(), other.endpointSpec())
+        && rest(one).equals(rest(other));
+  }
+
+  private static TaskSpec task(ServiceSpec spec) {
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    return task.withForceUpdate(Optional.empty())
+        .withContainerSpec(task.containerSpec().map(one -> one.withImage(Optional.empty())));
+  }
+
+  /** Without the platforms, which the docker command copies from the image. */
+  private static Placement placement(ServiceSpec spec) {
+    Placement placement = spec.taskTemplateOrEmpty().placement().orElse(Placement.ANYWHERE);
+    return placement
+        .withConstraints(placement.constraintsOrEmpty())
+        .withPreferences(placement.preferencesOrEmpty())
+        .withMaxReplicas(placement.maxReplicasOrZero())
+        .withPlatforms(List.of());
+  }
+
+  private static ServiceSpec rest(ServiceSpec spec) {
+    Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+    labels.remove(ServiceAdjustment.STACK_IMAGE);
+    return (spec.isReplicated() ? spec.withReplicas(0) : spec)
+        .withLabels(labels)
+        .withTaskTemplate(Optional.empty())
+        .withEndpointSpec(Optional.empty());
+  }
+
+  /** Credentials are an administrator's to change. With others the spec is a new version. */
+  private static Service withCredentialsOf(Service service, Service back) {
+    Optional<String> kept = service.bookkeeping().registryAuth();
+    return kept.equals(back.bookkeeping().registryAuth())
+        ? back
+        : back.withBookkeeping(
+            back.bookkeeping().withRegistryAuth(kept).withSpecVersion(service.version().index()));
+  }
+
+  private static Optional<Rejection> obstacle(Draft draft, Service service, Service back) {
+    return SpecChange.obstacle(draft.state(), back)
+        .or(() -> PolicyAdmission.conflict(draft.state(), service, back.spec(), back.policies()))
+        .map(why -> Rejection.badParameter("invalid Rollback: " + why.reason()));
+  }
+
+  private static Rejection noPreviousSpec(Service service) {
+    return Rejection.badParameter(
+        "invalid Rollback: service " + service.name() + " has no previous spec");
+  }
+
+  private static Rejection beyondRole(Service service) {
+    return Rejection.forbidden(
+        "the previous spec of "
+            + service.name()
+            + " differs in more than replicas and image tag: ask an administrator to roll it back");
+  }
+}

@@ -1,0 +1,5 @@
+/** API commands on services. */
+@NullMarked
+package dev.waggle.manager.core.commands.service;
+
+import org.jspecify.annotations.NullMarked;

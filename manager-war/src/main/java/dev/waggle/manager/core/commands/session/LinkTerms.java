@@ -1,0 +1,73 @@
+package dev.waggle.manager.core.commands.session;
+
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.api.LinkRequest;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.model.object.ConsoleSession;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** For whom a link is, and what its session may do for how long. */
+public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
+  private static final Duration USUAL = Duration.ofHours(24);
+  private static final Duration LONGEST = Duration.ofDays(30);
+  private static final Duration LONGEST_LOCAL = Duration.ofHours(1);
+
+  /** The terms that the request asks for, with the defaults; or what is wrong with it. */
+  public static Verdict<LinkTerms> of(LinkRequest request) {
+    String name = request.name().orElse("admin");
+    Optional<ConsoleRole> role =
+        ConsoleRole.fromApi(request.role().orElse(ConsoleRole.ADMINISTRATOR.apiName()));
+    Duration lifetime = request.lifetime().orElse(USUAL);
+    if (!name.matches(ConsoleSession.NAME)) {
+      return wrong(
+          "invalid Name: up to 63 letters, digits and _.-, beginning with a letter or a digit");
+    }
+    if (role.isEmpty()) {
+      return wrong("invalid Role: must be viewer, operator or administrator");
+    }
+    if (lifetime.toSeconds() < 1 || lifetime.compareTo(LONGEST) > 0) {
+      return wrong("invalid Lifetime: must be between 1 second and 30 days");
+    }
+    if (role.get() == ConsoleRole.ADMINISTRATOR && lifetime.compareTo(USUAL) > 0) {
+      return wrong(
+          "invalid Lifetime: an administrator's session lasts 24 hours at most; choose a shorter time or another role");
+    }
+    return Verdict.accepted(new LinkTerms(name, role.get(), lifetime));
+  }
+
+  private static Verdict<LinkTerms> wrong(String message) {
+    return Verdict.refused(Rejection.badParameter(message));
+  }
+
+  /** What one manager grants without the leader. */
+  public LinkTerms local() {
+    return new LinkTerms(name, ConsoleRole.VIEWER, lifetime).atMost(LONGEST_LOCAL);
+  }
+
+  LinkTerms atMost(Duration longest) {
+    return lifetime.compareTo(longest) <= 0 ? this : new LinkTerms(name, role, longest);
+  }
+
+  /** The link, not opened yet. */
+  public ConsoleSession link(
+      ConsoleSessionId id, String codeHash, String by, Instant now, long clusterMillis) {
+    return new ConsoleSession(
+        id,
+        Version.NONE,
+        name,
+        role,
+        now,
+        clusterMillis,
+        by,
+        lifetime,
+        codeHash,
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+}

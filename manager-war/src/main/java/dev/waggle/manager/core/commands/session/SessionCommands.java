@@ -1,0 +1,194 @@
+package dev.waggle.manager.core.commands.session;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.model.object.ConsoleSession;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The leader's decisions on links and sessions. Each is one entry of the log. */
+public final class SessionCommands {
+  /** Links and sessions that a swarm holds at once. */
+  public static final int MOST = 200;
+
+  public static final Rejection NO_SESSION =
+      new Rejection.ByEngine(
+          Rejection.EngineKind.UNAUTHORIZED,
+          "no valid session: run \"waggle console\" on a manager, and open the link that it prints");
+
+  public static final Rejection NO_LINK =
+      new Rejection.ByEngine(
+          Rejection.EngineKind.UNAUTHORIZED,
+          "this link has been used or has expired: run \"waggle console\" on a manager for a new one");
+
+  private static final Rejection TOO_DEEP =
+      new Rejection.ByEngine(
+          Rejection.EngineKind.CONFLICT,
+          "this session is the last of a chain of "
+              + Makers.MOST
+              + " invitations: run \"waggle console\" on a manager for the link");
+
+  private static final Verdict<Boolean> DONE = Verdict.accepted(true);
+
+  private SessionCommands() {}
+
+  /** The command, with its effects noted as those of whoever asked for the change. */
+  public static Command<Boolean> of(SessionChange change) {
+    if (change instanceof SessionChange.Link link) {
+      return by(
+          link.asker().actor(),
+          link.asker().session(),
+          (draft, context) -> link(link, draft, context));
+    }
+    if (change instanceof SessionChange.Open open) {
+      return by(
+          open.actor(), Optional.of(open.id()), (draft, context) -> open(open, draft, context));
+    }
+    SessionChange.End end = (SessionChange.End) change;
+    return by(
+        end.asker().actor(), end.asker().session(), (draft, context) -> end(end, draft, context));
+  }
+
+  private static Command<Boolean> by(
+      String actor, Optional<ConsoleSessionId> session, Command<Boolean> command) {
+    return (draft, context) -> command.by(named(actor, session, draft)).decide(draft, context);
+  }
+
+  /**
+   * A person's command, noted with the session's makers. It is refused if the session has ended
+   * while the request waited.
+   *
+   * @param actor as the gate names the person
+   */
+  public static <R> Command<R> inSession(ConsoleSessionId id, String actor, Command<R> command) {
+    return new Command<>() {
+      @Override
+      public Verdict<R> decide(Draft draft, DecisionContext context) {
+        return valid(id, draft, context)
+            .map(session -> command.by(Makers.named(actor, session)).decide(draft, context))
+            .orElseGet(() -> Verdict.refused(NO_SESSION));
+      }
+
+      @Override
+      public Optional<R> again(String result) {
+        return command.again(result);
+      }
+    };
+  }
+
+  private static String named(String actor, Optional<ConsoleSessionId> session, Draft draft) {
+    return session
+        .flatMap(draft.state().consoleSessions()::get)
+        .map(known -> Makers.named(actor, known))
+        .orElse(actor);
+  }
+
+  private static Verdict<Boolean> link(
+      SessionChange.Link link, Draft draft, DecisionContext context) {
+    if (draft.state().consoleSessions().contains(link.id())) {
+      return DONE;
+    }
+    LinkTerms terms = link.terms();
+    Instant now = context.wallClock();
+    Optional<ConsoleSession> asking = administrator(link.asker(), draft, context);
+    if (link.asker().session().isPresent()) {
+      if (asking.isEmpty()) {
+        return Verdict.refused(NO_SESSION);
+      }
+      if (Makers.of(asking.get()).size() >= Makers.MOST) {
+        return Verdict.refused(TOO_DEEP);
+      }
+      if (terms.role() != ConsoleRole.VIEWER) {
+        // Otherwise a session could keep its right to write for ever.
+        terms = terms.atMost(Duration.between(now, asking.get().expiresAt()));
+      }
+    }
+    Optional<Rejection> older = Features.require(draft, context, Feature.CONSOLE_SESSIONS);
+    if (older.isPresent()) {
+      return Verdict.refused(older.get());
+    }
+    draft.state().consoleSessions().stream()
+        .filter(one -> !isValid(one, context))
+        .toList()
+        .forEach(draft::remove);
+    if (draft.state().consoleSessions().size() >= MOST) {
+      return Verdict.refused(full());
+    }
+    String by = named(link.asker().actor(), link.asker().session(), draft);
+    ConsoleSession made = terms.link(link.id(), link.codeHash(), by, now, context.clusterMillis());
+    draft.put(asking.map(maker -> Makers.through(maker, made)).orElse(made));
+    return DONE;
+  }
+
+  /** The refusal of a link beyond {@link #MOST}. */
+  public static Rejection full() {
+    return new Rejection.ByEngine(
+        Rejection.EngineKind.CONFLICT,
+        "there are "
+            + MOST
+            + " console links and sessions already: end some in the console's settings, or with \"waggle console end\"");
+  }
+
+  private static Verdict<Boolean> open(
+      SessionChange.Open open, Draft draft, DecisionContext context) {
+    Optional<String> proof = Optional.of(open.proofHash());
+    Optional<ConsoleSession> link =
+        valid(open.id(), draft, context)
+            .filter(one -> !one.isOpened() || one.proofHash().equals(proof));
+    link.ifPresent(one -> draft.put(one.withProofHash(proof)));
+    return link.isPresent() ? DONE : Verdict.refused(NO_LINK);
+  }
+
+  private static Verdict<Boolean> end(SessionChange.End end, Draft draft, DecisionContext context) {
+    List<ConsoleSession> ended = ended(end, draft.state());
+    Optional<ConsoleSessionId> own = end.asker().session();
+    boolean ofOthers =
+        own.isPresent() && ended.stream().anyMatch(one -> !one.id().equals(own.get()));
+    if (ofOthers && administrator(end.asker(), draft, context).isEmpty()) {
+      return Verdict.refused(NO_SESSION);
+    }
+    ended.forEach(draft::remove);
+    return DONE;
+  }
+
+  private static List<ConsoleSession> ended(SessionChange.End end, ClusterState state) {
+    if (end.id().isEmpty()) {
+      return state.consoleSessions().stream().toList();
+    }
+    ConsoleSessionId id = end.id().get();
+    Optional<ConsoleSession> named = state.consoleSessions().get(id);
+    List<ConsoleSession> made =
+        end.keepsMade() ? List.of() : Makers.madeBy(id, named, state.consoleSessions().stream());
+    return Stream.concat(named.stream(), made.stream()).toList();
+  }
+
+  /** Checked here again: the manager that serves the person may not know that the session ended. */
+  private static Optional<ConsoleSession> administrator(
+      Asker asker, Draft draft, DecisionContext context) {
+    return asker
+        .session()
+        .flatMap(id -> valid(id, draft, context))
+        .filter(one -> one.isOpened() && one.role() == ConsoleRole.ADMINISTRATOR);
+  }
+
+  private static Optional<ConsoleSession> valid(
+      ConsoleSessionId id, Draft draft, DecisionContext context) {
+    return draft.state().consoleSessions().get(id).filter(one -> isValid(one, context));
+  }
+
+  private static boolean isValid(ConsoleSession session, DecisionContext context) {
+    return context.clusterMillis() < session.expiresMillis()
+        && session.isValidAt(context.wallClock());
+  }
+}

@@ -1,0 +1,79 @@
+package dev.waggle.manager.core.commands.session;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.model.object.ConsoleSession;
+import dev.waggle.model.object.Node;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A link or a session as the API shows it.
+ *
+ * @param expiresAt of the session or, until it is opened, of the link
+ * @param local whether only this manager knows it, and only until it stops
+ * @param makers the session that made it, last, and those that made that one; they may be gone
+ * @param made the links and sessions that end with it
+ * @param hostname of the manager that answers
+ * @param key the half of the session that is not its cookie; told once, when the link is opened
+ */
+@RecordBuilder
+public record SessionSummary(
+    ConsoleSessionId id,
+    String name,
+    ConsoleRole role,
+    Instant createdAt,
+    String createdBy,
+    Instant expiresAt,
+    boolean opened,
+    boolean local,
+    List<ConsoleSessionId> makers,
+    List<ConsoleSessionId> made,
+    String hostname,
+    Optional<String> key)
+    implements SessionSummaryBuilder.With {
+
+  public SessionSummary {
+    makers = List.copyOf(makers);
+    made = List.copyOf(made);
+  }
+
+  /** With the host's name where the link's creator is {@code uid 0 @ NODE}. */
+  public static SessionSummary of(ConsoleSession session, ClusterState state, String hostname) {
+    String by = Words.actor(session.createdBy());
+    int place = by.lastIndexOf(' ') + 1;
+    String host =
+        Optional.of(by.substring(place))
+            .filter(Ids::isWellFormed)
+            .flatMap(id -> state.nodes().get(new NodeId(id)))
+            .map(Node::hostname)
+            .filter(name -> !name.isEmpty())
+            .orElse(by.substring(place));
+    return new SessionSummary(
+        session.id(),
+        session.name(),
+        session.role(),
+        session.createdAt(),
+        by.substring(0, place) + host,
+        session.expiresAt(),
+        session.isOpened(),
+        !state.consoleSessions().contains(session.id()),
+        Makers.of(session),
+        Makers.madeBy(session.id(), Optional.of(session), state.consoleSessions().stream()).stream()
+            .map(ConsoleSession::id)
+            .toList(),
+        hostname,
+        Optional.empty());
+  }
+
+  @Override
+  public String toString() {
+    return "SessionSummary[" + id + ", " + name + ", ***]";
+  }
+}

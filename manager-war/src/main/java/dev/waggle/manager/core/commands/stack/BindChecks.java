@@ -1,0 +1,71 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.deciders.data.Sightings;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.BindOptions;
+import dev.waggle.model.spec.volume.BindOptionsBuilder;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.WrittenBind;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares each bind with what the nodes have at its source. */
+record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> notes) {
+  ServiceSpec checked(ServiceSpec spec, WrittenBind bind) {
+    Mount mount = Specs.mountAt(spec, bind.target()).orElseThrow();
+    LocalData data = LocalData.of(spec.nameOrEmpty(), mount, 1).orElse(null);
+    if (data == null) {
+      return spec;
+    }
+    Sightings seen = survey.of(stack.state(), data);
+    Optional<Mount> running =
+        stack
+            .service(spec.nameOrEmpty())
+            .flatMap(service -> Specs.mountAt(service.spec(), bind.target()))
+            .filter(old -> old.source().equals(mount.source()));
+    boolean missing = seen.filled().isEmpty() && seen.empty().isEmpty();
+    boolean pinned = DataClaims.of(spec, Labels.policies(spec), 1).contains(data);
+    if (bind.relative().isPresent()) {
+      if (keepsData
+          && (pinned || seen.shared())
+          && notes.remove(bind.place().saying(Note.Level.WARNING, WrittenBind.NOT_COPIED))
+          && seen.isNowhere()) {
+        notes.add(
+            bind.place()
+                .saying(
+                    Note.Level.WARNING,
+                    "no node has it, and nothing is copied, so it starts empty: if it needs files, copy them to one node first"));
+      }
+      return spec;
+    }
+    // A pinned task waits for a silent node. Any other would hide what that node has.
+    boolean isNew = seen.isNowhere() || (missing && pinned);
+    if (keepsData && bind.creates() && running.map(BindChecks::creates).orElse(isNew)) {
+      BindOptions options =
+          mount
+              .bindOptions()
+              .orElseGet(() -> BindOptionsBuilder.builder().extra(Extra.NONE).build());
+      return Specs.withMount(
+          spec,
+          mount.withBindOptions(Optional.of(options.withCreateMountpoint(Optional.of(true)))));
+    }
+    if (seen.isNowhere() && !creates(mount)) {
+      notes.add(
+          bind.place()
+              .saying(
+                  keepsData ? Note.Level.WARNING : Note.Level.INFO,
+                  "no node has it, so nodes will reject the tasks: create it, or use the long form with bind.create_host_path: true"));
+    }
+    return spec;
+  }
+
+  private static boolean creates(Mount mount) {
+    return mount.bindOptions().flatMap(BindOptions::createMountpoint).orElse(false);
+  }
+}

@@ -1,0 +1,222 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.dispatch.data.DataReport.DataUser;
+import dev.waggle.dispatch.data.DataReport.UsedMount;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Locator;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountBuilder;
+import dev.waggle.model.stack.Note;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What Docker Compose has left of a project that moves into the swarm. */
+record ComposeContainers(Stack stack, DataSurvey survey) {
+  /**
+   * The spec with the anonymous volumes of its container under Compose, mounted by their names.
+   *
+   * @param adopted by {@code SERVICE:TARGET}; those that are found now are added
+   */
+  ServiceSpec adopt(ServiceSpec spec, Map<String, String> adopted) {
+    Optional<Boolean> keeps = Labels.policies(spec).volumeRules().keepsAnonymous();
+    if (!keeps.orElse(true)) {
+      return spec;
+    }
+    String prefix = spec.nameOrEmpty() + ":";
+    if (stack.service(spec.nameOrEmpty()).isEmpty()) {
+      adopted
+          .entrySet()
+          .removeIf(
+              old ->
+                  old.getKey().startsWith(prefix)
+                      && survey.of(stack.state(), LocalData.volume(old.getValue())).isNowhere());
+      if (keeps.isPresent()
+          && VolumePins.isSingle(spec)
+          && survey.keptBy(spec.nameOrEmpty(), 1).isEmpty()
+          && adopted.keySet().stream().noneMatch(key -> key.startsWith(prefix))) {
+        anonymousOf(spec).forEach(mount -> adopted.put(prefix + mount.target(), mount.source()));
+      }
+    }
+    ServiceSpec with = spec;
+    for (Map.Entry<String, String> volume : adopted.entrySet()) {
+      String target = volume.getKey().substring(volume.getKey().indexOf(':') + 1);
+      if (volume.getKey().startsWith(prefix) && isUnnamed(spec, target)) {
+        Mount mount =
+            Specs.mountAt(spec, target)
+                .orElseGet(
+                    () ->
+                        MountBuilder.builder()
+                            .type(Optional.of("volume"))
+                            .target(Optional.of(target))
+                            .extra(Extra.NONE)
+                            .build());
+        with = Specs.withMount(with, mount.withSource(Optional.of(volume.getValue())));
+      }
+    }
+    return with;
+  }
+
+  /** A task cannot wait for anonymous volumes whose names only a silent node knows. */
+  void checkSilence(ServiceSpec spec, List<Note> notes) {
+    List<String> silent =
+        DataSearch.nodesOf(stack.state()).stream()
+            .filter(node -> survey.inventory().silent().containsKey(node.id()))
+            .map(Node::displayName)
+            .toList();
+    if (silent.isEmpty()
+        || survey.isOneEngine()
+        || !stack.isNew()
+        || !spec.isReplicated()
+        || !VolumePins.isSingle(spec)
+        || !DataLabels.mayBePinned(spec)
+        || spec.labelsOrEmpty().containsKey(Label.VOLUMES_ANONYMOUS.key())) {
+      return;
+    }
+    Optional<List<String>> ofImage = survey.imageVolumes(spec);
+    String text =
+        "no answer from %s, where Compose may have left anonymous volumes of %s"
+            .formatted(Words.names(silent), stack.shortName(spec.nameOrEmpty()));
+    if (Specs.mounts(spec).stream().anyMatch(AnonymousVolumes::isAnonymous)
+        || ofImage.orElse(List.of()).stream().anyMatch(target -> isUnnamed(spec, target))) {
+      throw refusal(
+          text
+              + ". Deploy when all nodes answer, or start with empty ones by the label "
+              + Label.VOLUMES_ANONYMOUS.key()
+              + "=keep");
+    }
+    // Most images have no VOLUME, and one node that is away must not stop each new stack.
+    if (ofImage.isEmpty()) {
+      notes.add(
+          Note.warning(
+              text
+                  + ". Only the first deploy takes them over: if Compose ran there, wait for that node"));
+    }
+  }
+
+  private static boolean isUnnamed(ServiceSpec spec, String target) {
+    return Specs.mountAt(spec, target).map(AnonymousVolumes::isAnonymous).orElse(true);
+  }
+
+  private List<UsedMount> anonymousOf(ServiceSpec spec) {
+    String service = stack.shortName(spec.nameOrEmpty());
+    Map<List<UsedMount>, String> found = new LinkedHashMap<>();
+    survey
+        .inventory()
+        .reports()
+        .forEach(
+            (node, report) ->
+                report.containers().stream()
+                    .filter(
+                        one ->
+                            one.isOfCompose()
+                                && one.project().equals(stack.name())
+                                && one.service().equals(service)
+                                && !isOneOff(one))
+                    .forEach(
+                        one ->
+                            found.putIfAbsent(
+                                one.mounts().stream()
+                                    .filter(
+                                        mount ->
+                                            mount.anonymous()
+                                                && mount.source().matches("[0-9a-f]{64}")
+                                                && isUnnamed(spec, mount.target()))
+                                    .sorted(Comparator.comparing(UsedMount::target))
+                                    .toList(),
+                                one.name()
+                                    + " on "
+                                    + Locator.names(stack.state(), List.of(node)))));
+    found.remove(List.of());
+    if (found.size() > 1) {
+      throw refusal(
+          "the containers %s each have anonymous volumes of %s: remove those whose data does not count with \"docker rm\""
+              .formatted(Words.names(List.copyOf(found.values())), service));
+    }
+    return found.keySet().stream().findFirst().orElse(List.of());
+  }
+
+  /** Of {@code docker compose run}. */
+  private static boolean isOneOff(DataUser container) {
+    return container.name().matches(".*[-_]run[-_]\\p{XDigit}{12}");
+  }
+
+  /** Refuses a service that would become the second writer of data. */
+  void refuseWriters(ServiceSpec spec) {
+    Set<String> written = new HashSet<>(Specs.written(List.of(spec)));
+    stack
+        .service(spec.nameOrEmpty())
+        .ifPresent(running -> written.removeAll(Specs.written(List.of(running.spec()))));
+    survey
+        .inventory()
+        .reports()
+        .forEach(
+            (node, report) -> {
+              for (DataUser container : report.containers()) {
+
+                for (UsedMount mount : container.mounts()) {
+                  if (isPredecessor(container, node, spec)
+                      && mount.writable()
+                      && written.contains(LocalData.normalized(mount.source()))) {
+                    throw refusal(
+                        "Compose's container %s still writes to %s, and a second writer can corrupt it. On %s run %s, then deploy again"
+                            .formatted(
+                                container.name(),
+                                mount.anonymous()
+                                    ? "its volume at " + mount.target()
+                                    : mount.source(),
+                                Locator.names(stack.state(), List.of(node)),
+                                stop(report, container.project())));
+                  }
+                }
+              }
+            });
+  }
+
+  /** Of another project only on a node that the service may use: elsewhere it has its own disk. */
+  private boolean isPredecessor(DataUser container, NodeId node, ServiceSpec spec) {
+    return container.running()
+        && container.isOfCompose()
+        && (container.project().equals(stack.name())
+            || (container.service().equals(stack.shortName(spec.nameOrEmpty()))
+                && stack
+                    .state()
+                    .nodes()
+                    .get(node)
+                    .filter(DataGroup.allowedFor(List.of(spec)))
+                    .isPresent()));
+  }
+
+  /** Only its container tells whose an anonymous volume is. */
+  private static String stop(DataReport report, String project) {
+    return report.containers().stream()
+            .filter(one -> one.isOfCompose() && one.project().equals(project))
+            .flatMap(one -> one.mounts().stream())
+            .anyMatch(UsedMount::anonymous)
+        ? "\"docker compose stop\" (\"docker compose down\" would orphan its anonymous volumes)"
+        : "\"docker compose down\"";
+  }
+
+  private static RejectedException refusal(String why) {
+    return new RejectedException(Rejection.badParameter(why));
+  }
+}

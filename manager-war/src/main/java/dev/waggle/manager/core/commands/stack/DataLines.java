@@ -1,0 +1,256 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Locator;
+import dev.waggle.manager.core.deciders.data.Sightings;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.VolumeRules;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackPlan.DataLine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** What a plan says of the stack's data. */
+final class DataLines {
+  private static final int MAX_LINES = 200;
+
+  private final Stack before;
+  private final Stack after;
+  private final Wanted wanted;
+  private final Map<String, String> obstacles;
+  private final VolumePins earlier;
+  private final VolumePins pins;
+  private final List<DataLine> lines = new ArrayList<>();
+  private final DataNotes notes;
+  private final List<String> unpinned = new ArrayList<>();
+  private boolean pinsMore;
+
+  /**
+   * @param obstacles why data gets no node yet, by its key
+   */
+  DataLines(Stack before, Stack after, Wanted wanted, Map<String, String> obstacles) {
+    this.before = before;
+    this.after = after;
+    this.wanted = wanted;
+    this.obstacles = obstacles;
+    notes = new DataNotes(after, wanted, new ArrayList<>());
+    earlier = VolumePins.of(before.state());
+    pins = VolumePins.of(after.state());
+    Map<String, LocalData> data = new TreeMap<>();
+    Map<String, Set<Service>> users = new HashMap<>();
+    for (Service service : after.services()) {
+      DataAdvice advice = new DataAdvice(after.state(), pins, service);
+      for (LocalData one :
+          Stream.concat(DataClaims.mounted(service.spec()).stream(), advice.ties().stream())
+              .toList()) {
+        data.merge(one.source(), one, (first, next) -> first.writable() ? first : next);
+        users
+            .computeIfAbsent(
+                one.source(), any -> new TreeSet<>(Comparator.comparing(Service::name)))
+            .add(service);
+      }
+      advice.ofSpec().forEach(text -> notes.note(service, text));
+      anonymous(service, advice);
+    }
+    data.values().stream()
+        .filter(one -> one.writable() || pins.isPinned(one))
+        .limit(MAX_LINES)
+        .forEach(one -> add(one, List.copyOf(users.getOrDefault(one.source(), Set.of()))));
+    if (pinsMore && wanted.memory().keepsData()) {
+      notes
+          .all()
+          .add(
+              Note.info(
+                  "a service stays on the node of its data, also of its image's VOLUME, and waits while that node is away. For a cache put "
+                      + DataAdvice.PER_NODE
+                      + " into the volume's labels, or for all data of a service into its deploy.labels"));
+    }
+    if (!unpinned.isEmpty() && !wanted.memory().keepsData()) {
+      notes
+          .all()
+          .add(
+              Note.info(
+                  Printable.line(
+                      "a task that changes its node leaves "
+                          + Words.names(unpinned)
+                          + " behind: deploy with --rules 2 to keep services with their data")));
+    }
+  }
+
+  List<DataLine> lines() {
+    return lines.stream().sorted(Comparator.comparing(DataLine::name)).toList();
+  }
+
+  List<Note> notes() {
+    return notes.all();
+  }
+
+  private void add(LocalData data, List<Service> users) {
+    Optional<Sightings> seen =
+        Optional.of(data)
+            .filter(wanted.survey()::covers)
+            .map(any -> wanted.survey().of(after.state(), data));
+    Optional<Node> holder = pins.holder(data);
+    List<String> tied =
+        users.stream()
+            .filter(
+                user ->
+                    (VolumePins.follows(user)
+                            && (user.policies().pinned() || !pins.isNamesake(user.spec(), data)))
+                        || data.target().isEmpty())
+            .map(user -> after.shortName(user.name()))
+            .toList();
+
+    String text;
+    if (holder.isPresent() && !tied.isEmpty()) {
+      text =
+          onNode(data, holder.get(), seen)
+              + "; "
+              + subject(tied, "stay")
+              + " there"
+              + seen.map(all -> others(all, holder.get())).orElse("");
+    } else if (obstacles.containsKey(data.key()) && !tied.isEmpty()) {
+      text = subject(tied, "wait") + ": " + obstacles.get(data.key());
+    } else if (pins.isPinned(data) && !tied.isEmpty()) {
+      text =
+          earlier
+                  .holder(data)
+                  .map(old -> "was removed from " + old.displayName() + ", and starts empty")
+                  .orElse(
+                      seen.filter(all -> all.copies() == 0).isPresent()
+                          ? "new and empty"
+                          : "has no node yet")
+              + "; "
+              + subject(tied, "stay")
+              + " where it is first used";
+    } else if (seen.filter(Sightings::shared).isPresent()) {
+      text = "the nodes share it, so it is not pinned";
+    } else {
+      text =
+          "not pinned, so each node has its own"
+              + seen.filter(all -> all.copies() > 0)
+                  .map(all -> "; found on " + Locator.names(after.state(), all.filled().keySet()))
+                  .orElse("");
+      if (users.stream()
+          .anyMatch(
+              user ->
+                  DataLabels.mayBePinned(user.spec())
+                      && (users.size() > 1 || VolumePins.isSingle(user.spec())))) {
+        unpinned.add(data.source());
+      }
+    }
+
+    pinsMore |= pins.isPinned(data) && !earlier.isPinned(data);
+    lines.add(
+        new DataLine(
+            Printable.line(nameOf(data)),
+            holder.map(Node::displayName),
+            users.stream().map(Service::name).toList(),
+            Printable.line(text)));
+    if (!data.isBind() && holder.isEmpty() && seen.filter(Sightings::isNowhere).isPresent()) {
+      notes.missing(data, users.get(0));
+    }
+  }
+
+  /** The engine's name for an anonymous volume tells nobody whose it is. */
+  private String nameOf(LocalData data) {
+    return wanted.memory().volumes().entrySet().stream()
+        .filter(adopted -> adopted.getValue().equals(data.source()))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(data.source());
+  }
+
+  private static String subject(List<String> services, String verb) {
+    return Words.names(services) + " " + Words.form(services.size(), verb + "s", verb);
+  }
+
+  private String onNode(LocalData data, Node node, Optional<Sightings> seen) {
+    String name = node.displayName();
+    if (seen.filter(all -> !all.isOn(node.id()) && !all.silent().containsKey(node.id())).isPresent()
+        && DataSearch.nodesOf(after.state()).contains(node)) {
+      return NodePins.isWritten(node, data.key())
+          ? "is gone from " + name + ", and no task starts until it is restored or created"
+          : "new and empty on " + name;
+    }
+    return (earlier.holder(data).isEmpty() ? "found on " : "on ")
+        + name
+        + (seen.filter(all -> all.empty().contains(node.id())).isPresent() ? ", empty" : "");
+  }
+
+  private String others(Sightings seen, Node holder) {
+    List<NodeId> nodes =
+        seen.filled().keySet().stream()
+            .filter(
+                node ->
+                    !seen.shared()
+                        && !Objects.equals(seen.filled().get(node), seen.filled().get(holder.id())))
+            .toList();
+    return nodes.isEmpty() ? "" : "; another copy is on " + Locator.names(after.state(), nodes);
+  }
+
+  /** Those without a pin. Those with one are among the service's ties. */
+  private void anonymous(Service service, DataAdvice advice) {
+    ServiceSpec spec = service.spec();
+    VolumeRules rules = service.policies().volumeRules();
+    if (rules.perNode() || advice.ties().stream().anyMatch(data -> data.target().isEmpty())) {
+      return;
+    }
+    boolean keeps = rules.keepsAnonymous().orElse(false);
+    boolean pinned = keeps && !rules.sharesAnonymous() && VolumePins.follows(service);
+    Optional<List<String>> ofImage = wanted.survey().imageVolumes(spec);
+    List<String> targets =
+        Stream.concat(
+                Specs.mounts(spec).stream()
+                    .filter(AnonymousVolumes::isAnonymous)
+                    .flatMap(mount -> mount.target().stream()),
+                ofImage.orElse(List.of()).stream()
+                    .filter(target -> !spec.isJob() && Specs.mountAt(spec, target).isEmpty()))
+            .limit(MAX_LINES)
+            .toList();
+    String text =
+        pinned
+            ? "anonymous, new and empty; %s keeps it, and stays where it first starts"
+                .formatted(after.shortName(service.name()))
+            : keeps
+                ? "anonymous; each replica keeps its own while it stays on its engine"
+                : "anonymous; each task gets an empty one";
+    targets.forEach(
+        target ->
+            lines.add(
+                new DataLine(
+                    Printable.line(service.name() + ":" + target),
+                    Optional.empty(),
+                    List.of(service.name()),
+                    text)));
+    pinsMore |=
+        pinned
+            && before.service(service.name()).isEmpty()
+            && (ofImage.isEmpty() || !targets.isEmpty());
+    if (keeps && !targets.isEmpty() && advice.ties().isEmpty()) {
+      advice.order(Printable.line(targets.get(0))).ifPresent(order -> notes.note(service, order));
+    }
+    notes.ending(service);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.deciders.data.Locator;
+import dev.waggle.manager.core.deciders.data.Sightings;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.volume.VolumeOptions;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+
+/** The notes of a plan about data. All are {@code info}, so that {@code --strict} passes. */
+record DataNotes(Stack after, Wanted wanted, List<Note> all) {
+  /** A volume that the user probably believes to exist. */
+  void missing(LocalData data, Service user) {
+    DataSurvey survey = wanted.survey();
+    Sightings namesake =
+        survey.of(
+            after.state(),
+            LocalData.volume(survey.project() + "_" + after.shortName(data.source())));
+    if (namesake.copies() > 0) {
+      note(
+          user,
+          "%s starts empty, but %s is on %s. To use that one, call the stack %s, or give the volume that name"
+              .formatted(
+                  data.shown(),
+                  namesake.data().shown(),
+                  Locator.names(after.state(), namesake.filled().keySet()),
+                  survey.project()));
+    } else if (Specs.mountAt(user.spec(), data.target())
+        .filter(mount -> mount.volumeOptions().flatMap(VolumeOptions::labels).isEmpty())
+        .isPresent()) {
+      note(user, "no node has the external " + data.shown() + ", so it starts empty");
+    }
+  }
+
+  void ending(Service service) {
+    if (after.state().tasksOf(service.id()).stream()
+        .anyMatch(
+            task ->
+                !service.spec().isJob()
+                    && task.state() == TaskState.RUNNING
+                    && task.anonymousVolumes().size()
+                        > new TaskData(after.state(), task).kept().size())) {
+      note(
+          service,
+          "its running tasks have anonymous volumes that end with them. If that data counts, copy it to a named volume before an update");
+    }
+  }
+
+  void note(Service service, String text) {
+    all.add(
+        wanted
+            .places()
+            .getOrDefault(
+                service.name(), new Note(Note.Level.INFO, "", 0, "service " + service.name(), ""))
+            .saying(Note.Level.INFO, Printable.line(text)));
+  }
+}

@@ -1,0 +1,103 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.NodeDisks;
+import dev.waggle.manager.core.deciders.data.Sightings;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a deploy has asked the nodes, and their answers.
+ *
+ * @param project the name that Compose would give the project by its directory; may be empty text
+ */
+public record DataSurvey(DataQuery query, Inventory inventory, String project) {
+  /** Far more than an image has. The names come from workers, and each costs the leader time. */
+  private static final int MAX_KEPT = 50;
+
+  public static final DataSurvey NONE =
+      new DataSurvey(DataSearch.queryFor(List.of()), Inventory.NONE, "");
+
+  /**
+   * Asks nobody if all services exist and none has data.
+   *
+   * @param more paths beside those of the specs
+   */
+  static DataSurvey of(
+      Stack stack, List<ServiceSpec> specs, List<String> more, String directory, NodeDisks disks) {
+    DataQuery mounted =
+        DataSearch.queryFor(
+            specs.stream().flatMap(spec -> DataClaims.mounted(spec).stream()).toList());
+    List<ServiceSpec> added =
+        specs.stream().filter(spec -> stack.service(spec.nameOrEmpty()).isEmpty()).toList();
+    if (added.isEmpty() && mounted.equals(NONE.query)) {
+      return NONE;
+    }
+    String project =
+        directory
+            .substring(directory.lastIndexOf('/') + 1)
+            .toLowerCase(Locale.ROOT)
+            .replaceAll("[^a-z0-9_-]|^[_-]+", "");
+    List<String> volumes = new ArrayList<>(mounted.volumes());
+    mounted.volumes().forEach(name -> volumes.add(project + "_" + stack.shortName(name)));
+    added.forEach(spec -> volumes.add(spec.nameOrEmpty() + "."));
+    volumes.addAll(stack.memory().volumes().values());
+    DataQuery query =
+        new DataQuery(
+            volumes.stream().distinct().toList(),
+            Stream.concat(mounted.paths().stream(), more.stream()).distinct().toList(),
+            added.stream().map(DataSurvey::image).distinct().toList(),
+            List.of(stack.name()));
+    return new DataSurvey(query, disks.ask(stack.state().nodes().values(), query), project);
+  }
+
+  /** By its tag: the box may have an earlier build of it. */
+  private static String image(ServiceSpec spec) {
+    return spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, Specs.image(spec));
+  }
+
+  boolean covers(LocalData data) {
+    return DataSearch.covers(query, data);
+  }
+
+  Sightings of(ClusterState state, LocalData data) {
+    return Sightings.of(state, inventory, data);
+  }
+
+  /** Empty if no node has the image. */
+  Optional<List<String>> imageVolumes(ServiceSpec spec) {
+    return inventory.reports().values().stream()
+        .flatMap(report -> Stream.ofNullable(report.imageVolumes().get(image(spec))))
+        .findFirst();
+  }
+
+  boolean isOneEngine() {
+    return inventory.reports().size() > 1
+        && inventory.reports().values().stream().map(DataReport::storage).distinct().count() == 1;
+  }
+
+  /** The anonymous volumes that an earlier service of that name has kept in the slot. */
+  List<LocalData> keptBy(String service, long slot) {
+    return inventory.reports().values().stream()
+        .flatMap(report -> report.volumes().stream())
+        .map(DataReport.VolumeCopy::name)
+        .filter(name -> AnonymousVolumes.isOfSlot(name, service, slot))
+        .distinct()
+        .limit(MAX_KEPT)
+        .map(LocalData::volume)
+        .toList();
+  }
+}

@@ -1,0 +1,135 @@
+package dev.waggle.manager.core.commands.stack;
+
+import static dev.waggle.manager.core.commands.stack.Specs.image;
+
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.update.RegistryLogin;
+import dev.waggle.manager.core.membership.cluster.HostEngine;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.RegistryAccount;
+import dev.waggle.model.policy.RegistryPrefix;
+import dev.waggle.model.spec.Platform;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.stack.DeployRequest.ResolveImage;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackSpecs;
+import dev.waggle.model.validation.ImageReference;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Images get their digests as with {@code docker stack deploy}, so that switching restarts nothing.
+ */
+public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
+  /** A question to a registry. */
+  public record Lookup(String image, Optional<String> auth) {
+    @Override
+    public String toString() {
+      return image;
+    }
+  }
+
+  public List<Lookup> lookups() {
+    return specs.services().stream().flatMap(spec -> lookup(spec).stream()).distinct().toList();
+  }
+
+  private Optional<Lookup> lookup(ServiceSpec spec) {
+    boolean asks =
+        mode == ResolveImage.ALWAYS || (mode == ResolveImage.CHANGED && sameImage(spec).isEmpty());
+    return Optional.of(image(spec))
+        .filter(image -> asks && ImageReference.repository(image).isPresent())
+        .map(image -> new Lookup(image, auth(spec)));
+  }
+
+  /**
+   * A registry secret, which this deploy may bring; else what the service has for that registry.
+   */
+  private Optional<String> auth(ServiceSpec spec) {
+    return RegistryPrefix.covering(image(spec)).stream()
+        .flatMap(
+            prefix ->
+                Stream.concat(
+                    specs.secrets().stream()
+                        .filter(secret -> Labels.registry(secret).equals(Optional.of(prefix))),
+                    stack.state().registrySecret(prefix).map(Secret::spec).stream()))
+        .flatMap(secret -> secret.data().stream())
+        .findFirst()
+        .map(data -> RegistryAccount.of(data).authFor(image(spec)))
+        .or(
+            () ->
+                stack
+                    .service(spec.nameOrEmpty())
+                    .flatMap(service -> RegistryLogin.forRegistryOf(service, spec)));
+  }
+
+  /** Without an answer, an image whose name has not changed keeps the digest that runs. */
+  public List<ServiceSpec> pinned(Map<Lookup, HostEngine.Manifest> found) {
+    return specs.services().stream()
+        .map(
+            spec ->
+                lookup(spec)
+                    .map(found::get)
+                    .map(
+                        manifest ->
+                            with(
+                                spec,
+                                ImageReference.hasDigest(image(spec))
+                                    ? image(spec)
+                                    : image(spec) + "@" + manifest.digest(),
+                                manifest.platforms()))
+                    .or(
+                        () ->
+                            sameImage(spec)
+                                .map(
+                                    runs ->
+                                        with(
+                                            spec,
+                                            image(runs),
+                                            runs.taskTemplateOrEmpty()
+                                                .placementOrDefault()
+                                                .platformsOrEmpty())))
+                    .orElse(spec))
+        .toList();
+  }
+
+  public Optional<Note> warning(Map<Lookup, HostEngine.Manifest> found) {
+    List<String> images =
+        lookups().stream()
+            .filter(lookup -> !found.containsKey(lookup))
+            .map(Lookup::image)
+            .filter(image -> !ImageReference.hasDigest(image))
+            .distinct()
+            .toList();
+    return Optional.of(images)
+        .filter(any -> !images.isEmpty())
+        .map(
+            any ->
+                Note.warning(
+                    "no registry gave the digest of "
+                        + Words.names(images)
+                        + ". A digest that runs is kept; without one, nodes may run different versions. For local images use --resolve-image never"));
+  }
+
+  private Optional<ServiceSpec> sameImage(ServiceSpec spec) {
+    return stack
+        .service(spec.nameOrEmpty())
+        .map(Service::spec)
+        .filter(runs -> (image(runs) + "@").startsWith(image(spec) + "@"));
+  }
+
+  private static ServiceSpec with(ServiceSpec spec, String image, List<Platform> platforms) {
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    task = task.withContainerSpec(Optional.of(task.containerOrEmpty().withImage(image)));
+    return spec.withTaskTemplate(
+        Optional.of(
+            platforms.isEmpty()
+                ? task
+                : task.withPlacement(task.placementOrDefault().withPlatforms(platforms))));
+  }
+}

@@ -1,0 +1,146 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.deciders.stack.Drift;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.RevisionSummary.Origin;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackContent;
+import dev.waggle.model.stack.StackPlan;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Stores the revision of a deploy or rollback, and drops the oldest beyond the limits. */
+record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack before) {
+  static final int MOST_PER_STACK = 10;
+  static final long MOST_BYTES = 16L << 20;
+
+  /** The number of the newest revision afterwards. */
+  long store(Wanted wanted, StackWriter.Written written, String check, String message) {
+    StackRevision newest = before.newest().orElse(null);
+    boolean changed = !written.changes().isEmpty();
+    if (newest != null && !changed && says(newest, wanted, written)) {
+      return newest.number();
+    }
+    long number = before.number();
+    if (newest != null && !newest.hasConverged()) {
+      close(newest);
+    }
+    if (changed
+        && before.state().hasStack(before.name())
+        && (newest == null
+            || Drift.byOthers(before, newest).stream().anyMatch(change -> !isRecreated(change)))) {
+      StackRevision found = revision(before, ++number, Origin.FOUND, before.dialect());
+      put(
+          found.withSummary(
+              found.summary().withBy("").withState(StackReport.worst(StackReport.running(before)))),
+          0);
+    }
+    StackRevision next =
+        revision(
+            new Stack(draft.state(), before.name()),
+            ++number,
+            wanted.target().isPresent() ? Origin.ROLLBACK : Origin.DEPLOY,
+            wanted.dialect());
+    put(
+        next.withSummary(
+                next.summary()
+                    .withTarget(wanted.target().map(StackRevision::number))
+                    .withMessage(message))
+            .withCheck(check)
+            .withLeftOver(written.leftOver())
+            .withSource(wanted.source())
+            .withMemory(Optional.of(wanted.memory())),
+        Math.max(0, draft.state().payloadBytes() - before.state().payloadBytes()));
+    trim();
+    return number;
+  }
+
+  /** To change its mode, a service is removed first. No rollback should lead into that gap. */
+  private boolean isRecreated(StackPlan.Change drift) {
+    return drift.action() == StackPlan.Action.REMOVE
+        && draft.state().serviceNamed(drift.name()).isPresent();
+  }
+
+  private boolean says(StackRevision newest, Wanted wanted, StackWriter.Written written) {
+    return newest.summary().dialect() == wanted.dialect()
+        && before.memory().rules() == wanted.memory().rules()
+        && newest.leftOver().equals(written.leftOver())
+        && Drift.of(before, newest).isEmpty();
+  }
+
+  /** Notes how a revision has fared that was still being watched. */
+  private void close(StackRevision revision) {
+    Rollout last = StackReport.worst(StackReport.status(before).services());
+    if (last != Rollout.CONVERGED
+        || before.services().stream()
+            .allMatch(service -> StackReport.rollout(before, service).isCalm())) {
+      draft.put(revision.withState(last));
+    }
+  }
+
+  private StackRevision revision(Stack stack, long number, Origin origin, Dialect dialect) {
+    StackContent content = stack.content();
+    return new StackRevision(
+        stack.name(),
+        Version.NONE,
+        new RevisionSummary(
+            number,
+            context.wallClock(),
+            draft.actor().orElse(""),
+            origin,
+            Optional.empty(),
+            "",
+            dialect,
+            Rollout.PROGRESSING,
+            content.services().size()),
+        context.clusterMillis(),
+        "",
+        content,
+        List.of(),
+        Optional.empty(),
+        0,
+        Optional.of(before.memory()));
+  }
+
+  private void put(StackRevision revision, long payloadBytes) {
+    draft.put(revision.withBytes(codec.bytes(revision) + payloadBytes));
+  }
+
+  private void trim() {
+    List<StackRevision> own = draft.state().revisionsOf(before.name());
+    dispensable(own.stream()).stream()
+        .limit(Math.max(0, own.size() - MOST_PER_STACK))
+        .forEach(draft::remove);
+    if (draft.state().revisionBytes() > MOST_BYTES) {
+      dispensable(draft.state().stackRevisions().stream()).stream()
+          .takeWhile(any -> draft.state().revisionBytes() > MOST_BYTES)
+          .forEach(draft::remove);
+    }
+  }
+
+  /** Oldest first; never a stack's newest, or the one that a rollback would take. */
+  private List<StackRevision> dispensable(Stream<StackRevision> revisions) {
+    return revisions
+        .filter(
+            revision -> {
+              List<StackRevision> all = draft.state().revisionsOf(revision.stack());
+              return all.get(0).number() != revision.number()
+                  && RollbackTarget.before(all)
+                      .filter(target -> target.number() == revision.number())
+                      .isEmpty();
+            })
+        .sorted(
+            Comparator.comparingLong(StackRevision::createdMillis)
+                .thenComparing(revision -> revision.key()))
+        .toList();
+  }
+}

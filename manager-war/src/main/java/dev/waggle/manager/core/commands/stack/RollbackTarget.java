@@ -1,0 +1,122 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.commands.payload.StackPayloads;
+import dev.waggle.manager.core.deciders.stack.Drift;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.lookup.PayloadReferences;
+import dev.waggle.manager.core.state.lookup.UsedPayloads;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackContent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The revision to which a stack goes back, as what is wanted of it. Nothing is parsed or pulled.
+ */
+final class RollbackTarget {
+  private RollbackTarget() {}
+
+  static Wanted of(Stack stack, RollbackRequest request) {
+    if (request.from().filter(from -> from != stack.number()).isPresent()) {
+      throw new RejectedException(
+          Rejection.conflict(
+              "revision %s is no longer the newest of stack %s: nothing was rolled back"
+                  .formatted(request.from().get(), stack.name())));
+    }
+    StackRevision target =
+        request
+            .revision()
+            .map(number -> stack.revision(number).orThrow())
+            .or(
+                () ->
+                    stack
+                        .newest()
+                        .filter(newest -> request.from().isEmpty() && wasLeft(stack, newest)))
+            .or(() -> before(stack.revisions()))
+            .orElseThrow(
+                () ->
+                    new RejectedException(
+                        Rejection.badParameter(
+                            "stack "
+                                + stack.name()
+                                + " has no earlier revision that worked: deploy another file, or remove the stack with \"docker stack rm\"")));
+    List<Note> notes =
+        new ArrayList<>(List.of(Note.info("data in volumes is not restored, and no job runs")));
+    if (!target.hasConverged()) {
+      notes.add(Note.warning("revision " + target.number() + " did not converge"));
+    }
+    StackContent content = target.content();
+    content
+        .services()
+        .forEach(
+            spec ->
+                UsedPayloads.missing(stack.state(), PayloadReferences.resolved(stack.state(), spec))
+                    .ifPresent(
+                        missing -> {
+                          throw new RejectedException(
+                              Rejection.badParameter(
+                                  "revision %s cannot be restored: %s. Deploy its files again, or choose another revision"
+                                      .formatted(target.number(), missing.reason())));
+                        }));
+    List<PayloadSpec> payloads =
+        content.payloads().stream()
+            .flatMap(owned -> StackPayloads.of(stack.state(), owned).stream())
+            // Tokens expire, so the newest registry credentials stay.
+            .filter(spec -> Labels.registry(spec).isEmpty())
+            .toList();
+    Set<Optional<String>> used =
+        content.services().stream()
+            .flatMap(spec -> spec.networksInForce().stream())
+            .map(NetworkAttachmentConfig::target)
+            .collect(Collectors.toSet());
+    return new Wanted(
+        content.services(),
+        content.networks().stream().filter(network -> used.contains(network.name())).toList(),
+        payloads,
+        true,
+        target.summary().dialect(),
+        target.source(),
+        Map.of(),
+        notes,
+        Optional.of(target),
+        BindSources.after(stack.memory(), Stack.memoryOf(target)).withRules(stack.memory().rules()),
+        DataSurvey.NONE);
+  }
+
+  /** Whether the last change, which a rollback undoes, was another client's. */
+  private static boolean wasLeft(Stack stack, StackRevision newest) {
+    return newest.hasConverged()
+        && Drift.of(stack, newest).stream()
+            .anyMatch(
+                change ->
+                    Drift.isBeyondScaling(change) && !newest.leftOver().contains(change.name()));
+  }
+
+  /**
+   * The newest earlier revision that converged or was found running; else one that has not failed.
+   */
+  static Optional<StackRevision> before(List<StackRevision> newestFirst) {
+    List<StackRevision> earlier =
+        newestFirst.stream()
+            .skip(1)
+            .filter(one -> one.summary().state() != Rollout.FAILED)
+            .toList();
+    return earlier.stream()
+        .filter(one -> one.hasConverged() || one.summary().origin() == RevisionSummary.Origin.FOUND)
+        .findFirst()
+        .or(() -> earlier.stream().findFirst());
+  }
+}

@@ -1,0 +1,226 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.commands.service.StackService;
+import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.stack.StackFields;
+import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.manager.core.state.lookup.PayloadReferences;
+import dev.waggle.manager.core.state.lookup.UsedPayloads;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackPlan.Action;
+import dev.waggle.model.stack.StackPlan.Change;
+import dev.waggle.model.stack.StackPlan.Field;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.validation.SpecNormalizer;
+import dev.waggle.model.validation.SpecValidator;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The part of {@link StackWriter} that decides which services are written, run, retried or removed.
+ */
+record ServicesWriter(
+    Draft draft,
+    DecisionContext context,
+    Stack before,
+    Wanted wanted,
+    List<Change> changes,
+    List<Note> notes) {
+  /** Returns the services that are not wanted, and stay. */
+  List<String> prune() {
+    List<String> leftOver = new ArrayList<>();
+    Set<String> named =
+        wanted.services().stream().map(ServiceSpec::nameOrEmpty).collect(Collectors.toSet());
+    for (Service other :
+        before.services().stream().filter(one -> !named.contains(one.name())).toList()) {
+      if (wanted.prune()) {
+        remove(other);
+      } else {
+        leftOver.add(other.name());
+        notes.add(
+            Note.warning(
+                "service " + other.name() + " is not in the file, and stays: --prune removes it"));
+      }
+    }
+    return leftOver;
+  }
+
+  private void remove(Service service) {
+    draft.remove(service);
+    changes.add(new Change("service", service.name(), Action.REMOVE, List.of()));
+  }
+
+  private record Step(ServiceSpec spec, Optional<Service> running, List<Field> fields) {}
+
+  /** Returns how many stay as they are. */
+  int writeAll() {
+    List<Step> steps =
+        wanted.services().stream()
+            .sorted(Comparator.comparing(ServiceSpec::nameOrEmpty))
+            .map(
+                spec ->
+                    wanted.attempt(
+                        "service", spec.nameOrEmpty(), () -> Verdict.accepted(step(spec))))
+            .toList();
+    boolean changed =
+        !changes.isEmpty() || steps.stream().anyMatch(step -> !step.fields().isEmpty());
+    // Two services may swap their ports or their start order: only the result must be valid.
+    steps.stream()
+        .filter(step -> !step.fields().isEmpty())
+        .forEach(step -> step.running().map(ServicesWriter::withoutClaims).ifPresent(draft::put));
+    int earlier = changes.size();
+    for (Step step : steps) {
+      step.running().ifPresent(draft::put);
+      action(step, changed).ifPresent(action -> write(step, action));
+      // The deploy is complete, so no start order waits for the rest of it.
+      step.running().ifPresent(service -> draft.markWritten(service.id()));
+    }
+    return steps.size() - (changes.size() - earlier);
+  }
+
+  private Step step(ServiceSpec sent) {
+    ClusterState state = draft.state();
+    Optional<Service> running = before.service(sent.nameOrEmpty());
+    ServiceSpec spec = PayloadReferences.resolved(state, sent);
+    SpecFaults.refuse(SpecValidator.service(spec));
+    spec = NetworkTargets.resolved(state, SpecNormalizer.service(spec, () -> ""));
+    refuseIf(
+        running.isEmpty() && state.serviceNamed(spec.nameOrEmpty()).isPresent(),
+        "a service with this name exists, and is not of this stack: remove it, or choose another name");
+    UsedPayloads.missing(state, spec)
+        .ifPresent(
+            missing ->
+                refuseIf(true, missing.reason() + ". Create what is external before you deploy"));
+    spec = withAutoscaledCount(spec, running);
+    if (running.isEmpty()) {
+      return new Step(spec, running, StackFields.ofNew(spec));
+    }
+    ServiceSpec stored = running.get().spec();
+    boolean otherMode = !stored.modeOrDefault().apiName().equals(spec.modeOrDefault().apiName());
+    if (otherMode && wanted.target().isPresent()) {
+      remove(running.get());
+      return new Step(spec, Optional.empty(), StackFields.ofNew(spec));
+    }
+    refuseIf(
+        otherMode,
+        "its mode cannot change from %s to %s: run \"docker service rm %s\" first"
+            .formatted(
+                stored.modeOrDefault().apiName(),
+                spec.modeOrDefault().apiName(),
+                stored.nameOrEmpty()));
+    spec =
+        spec.withTaskTemplate(
+            spec.taskTemplate()
+                .map(task -> task.withForceUpdate(stored.taskTemplateOrEmpty().forceUpdate())));
+    Stack now = new Stack(state, before.name());
+    List<Field> fields = StackFields.of(now.withNames(stored), now.withNames(spec));
+    if (fields.isEmpty()
+        && wanted.target().isEmpty()
+        && PolicyAdmission.awaitsWrite(state, running.get())) {
+      fields = List.of(StackFields.hidden("Policies", Action.UPDATE));
+    }
+    return new Step(spec, running, fields);
+  }
+
+  private static ServiceSpec withAutoscaledCount(ServiceSpec spec, Optional<Service> running) {
+    long present = running.map(service -> service.spec().replicas()).orElse(0L);
+    return Labels.policies(spec)
+        .autoscale()
+        .map(policy -> policy.written(spec, present))
+        .orElse(spec);
+  }
+
+  private static Service withoutClaims(Service service) {
+    return service
+        .withEndpoint(Endpoint.EMPTY)
+        .withSpec(service.spec().withEndpointSpec(Optional.empty()))
+        .withBookkeeping(
+            service
+                .bookkeeping()
+                .withPolicy(
+                    service
+                        .bookkeeping()
+                        .policy()
+                        .map(kept -> kept.withPolicies(kept.policies().withDependsOn(List.of())))));
+  }
+
+  private Optional<Action> action(Step step, boolean changed) {
+    Service service = step.running().orElse(null);
+    if (service == null || !step.fields().isEmpty()) {
+      return Optional.of(service == null ? Action.CREATE : Action.UPDATE);
+    }
+    Rollout rollout = StackReport.rollout(before, service).part().state();
+    if (!service.spec().isJob() || service.cron().isPresent()) {
+      return Optional.of(Action.RETRY).filter(any -> rollout == Rollout.FAILED);
+    }
+    if (wanted.target().filter(StackRevision::hasConverged).isPresent()
+        && rollout != Rollout.CONVERGED) {
+      StackService.closeRun(draft, service, context);
+    }
+    // A run that is under way goes on: it may be a migration.
+    boolean runs = rollout == Rollout.FAILED || (changed && rollout == Rollout.CONVERGED);
+    return Optional.of(Action.RUN).filter(any -> runs && wanted.target().isEmpty());
+  }
+
+  private void write(Step step, Action action) {
+    String name = step.spec().nameOrEmpty();
+    if (action == Action.RETRY) {
+      StackService.retry(draft, step.running().orElseThrow(), context);
+    } else {
+      wanted.attempt(
+          "service",
+          name,
+          () ->
+              wanted.target().isPresent()
+                  ? StackService.back(draft, step.spec(), context)
+                  : StackService.forward(draft, step.spec(), context));
+    }
+    if (wanted.target().isPresent()
+        && !step.spec().isJob()
+        && step.spec().taskTemplateOrEmpty().restartOrDefault().conditionOrDefault()
+            == RestartCondition.NONE) {
+      notes.add(Note.warning("service " + name + " is no job, so it runs again with its old spec"));
+    }
+    if (wanted.target().isEmpty() && step.running().filter(this::isRunningJob).isPresent()) {
+      notes.add(
+          Note.warning(
+              "job "
+                  + name
+                  + " is running, and is stopped for its new run: wait if that is not safe"));
+    }
+    changes.add(new Change("service", name, action, step.fields()));
+  }
+
+  private boolean isRunningJob(Service service) {
+    return service.spec().isJob()
+        && service.cron().isEmpty()
+        && before.state().tasksOf(service.id()).stream()
+            .anyMatch(task -> task.state() == TaskState.RUNNING);
+  }
+
+  private static void refuseIf(boolean wrong, String why) {
+    if (wrong) {
+      throw new RejectedException(Rejection.badParameter(why));
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.validation.ImageReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Changes of a service's mounts and labels. */
+final class Specs {
+  private Specs() {}
+
+  static List<Mount> mounts(ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty();
+  }
+
+  static Optional<Mount> mountAt(ServiceSpec spec, String target) {
+    return mounts(spec).stream().filter(mount -> isAt(mount, target)).findFirst();
+  }
+
+  /** In the place of the mount with that target, or else at the end. */
+  static ServiceSpec withMount(ServiceSpec spec, Mount mount) {
+    String target = mount.target().orElse("");
+    List<Mount> all = new ArrayList<>(mounts(spec));
+    all.replaceAll(old -> isAt(old, target) ? mount : old);
+    if (!all.contains(mount)) {
+      all.add(mount);
+    }
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    return spec.withTaskTemplate(
+        task.withContainerSpec(task.containerOrEmpty().withMounts(Optional.of(all))));
+  }
+
+  private static boolean isAt(Mount mount, String target) {
+    return LocalData.normalized(mount.target().orElse("")).equals(LocalData.normalized(target));
+  }
+
+  /** The file's own value wins. */
+  static ServiceSpec withLabel(ServiceSpec spec, Label label, String value) {
+    Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+    labels.putIfAbsent(label.key(), value);
+    return spec.withLabels(labels);
+  }
+
+  static String image(ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+  }
+
+  /** Whether both have the same image, in whatever version. */
+  static boolean runAlike(ServiceSpec one, ServiceSpec other) {
+    return ImageReference.repository(image(one)).equals(ImageReference.repository(image(other)));
+  }
+
+  /** The sources to which one of the services writes. */
+  static Set<String> written(List<ServiceSpec> services) {
+    return services.stream()
+        .flatMap(spec -> DataClaims.mounted(spec).stream())
+        .filter(LocalData::writable)
+        .map(LocalData::source)
+        .collect(Collectors.toSet());
+  }
+
+  static boolean overlaps(Set<String> sources, String source) {
+    return sources.contains(source)
+        || (source.startsWith("/")
+            && sources.stream().anyMatch(other -> LocalData.overlap(other, source)));
+  }
+}

@@ -1,0 +1,241 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.state.Change;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.StackDeployed;
+import dev.waggle.model.stack.StackPlan;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** A deploy or a rollback: all objects and the revision in one transaction, or nothing. */
+public final class StackCommand implements Command<StackCommand.Done> {
+  /** An entry of the log has 2 MB. The rest is for what the deciders add to the services. */
+  private static final long MOST_BYTES = 1_900_000;
+
+  /** These follow from how far a rollout is, which must not outdate a check. */
+  private static final Set<StackPlan.Action> BY_PROGRESS =
+      Set.of(StackPlan.Action.RUN, StackPlan.Action.RETRY);
+
+  private static final int LONGEST_MESSAGE = 500;
+
+  /**
+   * The result. Its text is what a repeated request is answered from.
+   *
+   * @param plan absent if the request was carried out before
+   */
+  public record Done(long revision, boolean changed, Optional<StackPlan> plan) {
+    public StackDeployed answer() {
+      return new StackDeployed(revision, changed, plan.map(StackPlan::notes).orElse(List.of()));
+    }
+
+    @Override
+    public String toString() {
+      return revision + "," + changed;
+    }
+  }
+
+  /**
+   * @param check of the plan that the caller has seen
+   */
+  public record Options(Optional<String> check, String message, boolean strict) {}
+
+  private final String name;
+  private final Function<ClusterState, Wanted> wanted;
+  private final String requestHash;
+  private final Options options;
+  private final StackCodec codec;
+
+  private StackCommand(
+      String name,
+      Function<ClusterState, Wanted> wanted,
+      List<?> request,
+      Options options,
+      StackCodec codec) {
+    this.name = name;
+    this.wanted = wanted;
+    this.requestHash = codec.hash(request);
+    this.options = options;
+    this.codec = codec;
+  }
+
+  public static StackCommand deploy(String name, Wanted wanted, Options options, StackCodec codec) {
+    return new StackCommand(
+        name,
+        any -> wanted,
+        List.of(
+            wanted.services(),
+            wanted.networks(),
+            wanted.payloads(),
+            wanted.prune(),
+            wanted.dialect()),
+        options,
+        codec);
+  }
+
+  public static StackCommand rollback(String name, RollbackRequest request, StackCodec codec) {
+    return new StackCommand(
+        name,
+        state -> RollbackTarget.of(Stack.existing(state, name).orThrow(), request),
+        List.of("rollback"),
+        new Options(request.check(), request.message(), false),
+        codec);
+  }
+
+  @Override
+  public Optional<Done> again(String result) {
+    return Optional.of(
+        new Done(
+            Long.parseLong(result.substring(0, result.indexOf(','))),
+            result.endsWith("true"),
+            Optional.empty()));
+  }
+
+  @Override
+  public Verdict<Done> decide(Draft draft, DecisionContext context) {
+    try {
+      return Verdict.accepted(carryOut(draft, context));
+    } catch (RejectedException refused) {
+      return Verdict.refused(refused.rejection());
+    }
+  }
+
+  private Done carryOut(Draft draft, DecisionContext context) {
+    if (!draft.state().hasStack(name)) {
+      draft.state().revisionsOf(name).forEach(draft::remove); // it was removed in this round
+    }
+    Stack before = Stack.named(draft.state(), name).orThrow();
+    // Checks stand in CI logs. Without the key they would let anybody test guesses of a password.
+    String key = draft.state().cluster().orElseThrow().bookkeeping().managerToken();
+    String asked = codec.hash(List.of(key, requestHash));
+    if (before
+        .newest()
+        .map(StackRevision::check)
+        .filter(check -> check.startsWith(asked) && options.check().equals(Optional.of(check)))
+        .isPresent()) {
+      return new Done(before.number(), true, Optional.empty());
+    }
+    refuse(Features.require(draft, context, Feature.STACK_REVISIONS));
+    refuse(
+        before.services().stream()
+            .filter(draft::changes)
+            .findFirst()
+            .map(
+                service ->
+                    Rejection.conflict(
+                        "service " + service.name() + " has just been changed: try again")));
+
+    Wanted next = wanted.apply(draft.state());
+    refuse(
+        Optional.of(
+                Rejection.badParameter(
+                    "the stack would have no service: remove it with \"docker stack rm\""))
+            .filter(any -> next.services().isEmpty()));
+    StackWriter.Written written = StackWriter.write(draft, context, before, next);
+    Optional<Long> target = next.target().map(StackRevision::number);
+    String check =
+        asked
+            + codec.hash(
+                List.of(
+                    key,
+                    before.number(),
+                    before.content(),
+                    target,
+                    written.changes().stream()
+                        .filter(change -> !BY_PROGRESS.contains(change.action()))
+                        .toList()));
+    refuse(
+        options
+            .check()
+            .filter(seen -> !seen.equals(check))
+            .map(
+                seen ->
+                    Rejection.conflict(
+                        (seen.startsWith(asked)
+                                ? "stack " + name + " has changed since the plan"
+                                : "the files or the images are not those of the plan, or a registry did not answer")
+                            + ": nothing was done. Plan again")));
+    refuse(
+        written.notes().stream()
+            .filter(note -> options.strict() && note.strict().isError())
+            .findFirst()
+            .map(note -> Rejection.badParameter(note.located() + " (refused by --strict)")));
+
+    long revision =
+        new Revisions(draft, context, codec, before)
+            .store(
+                next,
+                written,
+                check,
+                Printable.cut(Printable.line(options.message()), LONGEST_MESSAGE));
+    refuse(tooLarge(before.state(), draft));
+    return new Done(
+        revision,
+        !written.changes().isEmpty(),
+        Optional.of(
+            new StackPlan(
+                name,
+                revision,
+                target,
+                next.dialect(),
+                check,
+                written.changes(),
+                written.unchanged(),
+                written.notes(),
+                written.data())));
+  }
+
+  private Optional<Rejection> tooLarge(ClusterState before, Draft draft) {
+    Map<String, Long> parts = new TreeMap<>();
+    for (Change change : draft.toTransaction(0, 0).changes()) {
+      if (change instanceof Change.Put put
+          && !before.find(put.ref()).equals(Optional.of(put.object()))) {
+        String part =
+            put.object() instanceof PayloadObject<?> payload
+                ? payload.name()
+                : put.object() instanceof Service service ? service.name() : "revisions";
+        parts.merge(part, codec.bytes(put.object()), Long::sum);
+      }
+    }
+    long bytes = parts.values().stream().mapToLong(Long::longValue).sum();
+    return Optional.of(bytes)
+        .filter(any -> bytes > MOST_BYTES)
+        .map(
+            any ->
+                Rejection.badParameter(
+                    "the change takes %s, and a transaction holds %s. The largest parts, with what they replace: %s. Make large secrets and configs external, or split the stack"
+                        .formatted(
+                            Words.bytes(bytes),
+                            Words.bytes(MOST_BYTES),
+                            parts.entrySet().stream()
+                                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                                .limit(3)
+                                .map(part -> part.getKey() + " " + Words.bytes(part.getValue()))
+                                .collect(Collectors.joining(", ")))));
+  }
+
+  private static void refuse(Optional<Rejection> refusal) {
+    if (refusal.isPresent()) {
+      throw new RejectedException(refusal.get());
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.manager.core.commands.network.NetworkCommands;
+import dev.waggle.manager.core.commands.payload.StackPayloads;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.stack.StackFields;
+import dev.waggle.manager.core.deciders.text.SpecDifference;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.stack.Note;
+import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.stack.StackPlan.Action;
+import dev.waggle.model.stack.StackPlan.Change;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * Writes a stack's objects by the commands that Docker's requests use, and lists what it did. A
+ * refusal is thrown, and the caller's draft is dropped with it.
+ */
+record StackWriter(
+    Draft draft,
+    DecisionContext context,
+    Stack before,
+    Wanted wanted,
+    List<Change> changes,
+    List<Note> notes) {
+  /**
+   * @param leftOver services that are no longer in the file, and stay
+   */
+  record Written(
+      List<Change> changes,
+      int unchanged,
+      List<Note> notes,
+      List<String> leftOver,
+      List<StackPlan.DataLine> data) {}
+
+  static Written write(Draft draft, DecisionContext context, Stack before, Wanted wanted) {
+    StackWriter writer =
+        new StackWriter(
+            draft, context, before, wanted, new ArrayList<>(), new ArrayList<>(wanted.notes()));
+    wanted.networks().forEach(writer::network);
+    wanted.payloads().forEach(writer::payload);
+    ServicesWriter services =
+        new ServicesWriter(draft, context, before, wanted, writer.changes, writer.notes);
+    DataWriter data = new DataWriter(draft, context, before, wanted);
+    data.prepare();
+    List<String> leftOver = services.prune();
+    int unchanged = services.writeAll();
+    Map<String, String> obstacles = data.pin(writer.changes);
+    DataLines lines =
+        new DataLines(before, new Stack(draft.state(), before.name()), wanted, obstacles);
+    writer.notes.addAll(lines.notes());
+    return new Written(
+        writer.changes,
+        unchanged,
+        writer.notes,
+        wanted.target().map(StackRevision::leftOver).orElse(leftOver),
+        lines.lines());
+  }
+
+  private void network(NetworkSpec spec) {
+    String name = spec.nameOrEmpty();
+    NetworkSpec stored =
+        draft.state().networks().stream()
+            .map(Network::spec)
+            .filter(one -> one.nameOrEmpty().equals(name))
+            .findFirst()
+            .orElse(null);
+    if (stored == null) {
+      wanted.attempt("network", name, () -> NetworkCommands.create(spec).decide(draft, context));
+      changes.add(new Change("network", name, Action.CREATE, List.of()));
+    } else if (!before.owns(stored.labelsOrEmpty())) {
+      notes.add(
+          Note.warning(
+              "network "
+                  + name
+                  + " is not of this stack, and is used as it is: declare it external"));
+    } else if (!SpecDifference.of(stored, spec, UnaryOperator.identity()).isEmpty()) {
+      notes.add(
+          Note.warning(
+              "network "
+                  + name
+                  + " keeps its settings, because a network cannot be changed: give it another name"));
+    }
+  }
+
+  private void payload(PayloadSpec spec) {
+    boolean secret = spec instanceof SecretSpec;
+    String type = secret ? "secret" : "config";
+    String name = spec.nameOrEmpty();
+    PayloadSpec was = StackPayloads.current(draft.state(), secret, name).orElse(null);
+    wanted.attempt(type, name, () -> StackPayloads.put(draft, spec, context));
+    PayloadSpec is = StackPayloads.current(draft.state(), secret, name).orElseThrow();
+    if (was == null) {
+      changes.add(new Change(type, name, Action.CREATE, List.of()));
+    } else if (!was.equals(is)) {
+      changes.add(
+          new Change(
+              type,
+              name,
+              Action.UPDATE,
+              List.of(
+                  StackFields.hidden(was.hasContentOf(is) ? "Labels" : "Data", Action.UPDATE))));
+      List<String> outside =
+          users(secret, name).stream()
+              .filter(user -> !before.owns(user.spec().labelsOrEmpty()))
+              .map(Service::name)
+              .toList();
+      if (!outside.isEmpty() && !was.hasContentOf(is)) {
+        notes.add(
+            Note.warning(
+                "services outside the stack keep the old content of %s %s until they are deployed: %s"
+                    .formatted(type, name, Words.names(outside))));
+      }
+    }
+  }
+
+  private List<Service> users(boolean secret, String name) {
+    ClusterState state = before.state();
+    return (secret
+            ? state.secretNamed(name).map(found -> state.servicesUsing(found.id()))
+            : state.configNamed(name).map(found -> state.servicesUsing(found.id())))
+        .orElse(List.of());
+  }
+}

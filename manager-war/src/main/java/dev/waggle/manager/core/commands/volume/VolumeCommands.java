@@ -1,0 +1,225 @@
+package dev.waggle.manager.core.commands.volume;
+
+import dev.waggle.manager.core.deciders.csi.VolumeKeeper;
+import dev.waggle.manager.core.deciders.csi.VolumeNeed;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.model.api.VolumeCreateRequest;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.SecretId;
+import dev.waggle.model.id.VolumeId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Volume;
+import dev.waggle.model.object.volume.Publication;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.volume.VolumeSecret;
+import dev.waggle.model.spec.volume.VolumeSpec;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** What clients do to cluster volumes. No command waits for a plugin. */
+public final class VolumeCommands {
+  /** Each round visits them all. */
+  private static final int MOST = 1_000;
+
+  private VolumeCommands() {}
+
+  /**
+   * @throws RejectedException if the request is faulty
+   */
+  public static Command<VolumeId> create(VolumeCreateRequest sent) {
+    VolumeSpec spec = VolumeSpecs.checked(sent);
+    return Command.of(
+        VolumeId::new,
+        (draft, context) ->
+            secrets(draft.state(), spec)
+                .then(
+                    secrets -> {
+                      Optional<Rejection> refusal =
+                          refusal(draft.state(), sent.name(), spec)
+                              .or(() -> Features.require(draft, context, Feature.CLUSTER_VOLUMES));
+                      if (refusal.isPresent()) {
+                        return Verdict.refused(refusal.get());
+                      }
+                      Driver driver =
+                          new Driver(
+                              Optional.of(sent.driver()),
+                              Optional.of(sent.driverOpts()),
+                              Extra.NONE);
+                      Volume.Bookkeeping kept =
+                          new Volume.Bookkeeping(
+                              sent.name(),
+                              sent.labels(),
+                              Optional.of(driver),
+                              false,
+                              secrets,
+                              VolumeKeeper.epoch(draft.state()),
+                              List.of(),
+                              Optional.empty(),
+                              OptionalLong.empty(),
+                              Optional.empty());
+                      Instant now = context.wallClock();
+                      return put(
+                          draft,
+                          new Volume(
+                              new VolumeId(context.freshId()),
+                              Version.NONE,
+                              now,
+                              now,
+                              spec,
+                              Optional.empty(),
+                              Optional.empty(),
+                              kept),
+                          context);
+                    }));
+  }
+
+  private static Optional<Rejection> refusal(ClusterState state, String name, VolumeSpec spec) {
+    if (state.volumes().stream().anyMatch(other -> other.name().equalsIgnoreCase(name))) {
+      return Optional.of(
+          new Rejection.ByStore(
+              Rejection.StoreCode.UNKNOWN, "name conflicts with an existing object"));
+    }
+    if (state.volumes().size() >= MOST) {
+      return Optional.of(
+          new Rejection.ByStore(
+              Rejection.StoreCode.RESOURCE_EXHAUSTED,
+              "a swarm can have " + MOST + " cluster volumes: remove one first"));
+    }
+    // The plugin would answer the same name with the same storage. A mount by group tells no name.
+    List<String> sources = List.of(name, VolumeNeed.GROUP + spec.group().orElse(""));
+    return state.tasks().stream()
+        .filter(task -> task.volumes().isPresent() && !task.state().isTerminal())
+        .filter(task -> !task.volumeIds().stream().allMatch(state.volumes()::contains))
+        .filter(
+            task ->
+                task.volumes().orElseThrow().stream()
+                    .anyMatch(used -> sources.contains(used.source().orElse(""))))
+        .findFirst()
+        .map(
+            task ->
+                Rejection.failedPrecondition(
+                    "task "
+                        + task.id()
+                        + " still uses a removed volume of this name or group: stop it first"));
+  }
+
+  /** Docker takes only ids, although its manual gives names. */
+  private static Verdict<Map<String, String>> secrets(ClusterState state, VolumeSpec spec) {
+    Map<String, String> names = new TreeMap<>();
+    List<String> missing = new ArrayList<>();
+    for (VolumeSecret sent : spec.secrets().orElse(List.of())) {
+      String reference = sent.secret().orElse("");
+      Optional<Secret> found =
+          Optional.of(reference)
+              .filter(Ids::isWellFormed)
+              .flatMap(id -> state.secrets().get(new SecretId(id)))
+              .or(() -> state.secretNamed(reference));
+      if (found.flatMap(secret -> secret.spec().driverName()).isPresent()) {
+        return Verdict.refused(
+            Rejection.invalidArgument(
+                "secret " + reference + " has a driver: a volume needs one that the swarm stores"));
+      }
+      found.ifPresentOrElse(
+          secret -> names.put(sent.key().orElse(""), secret.name()), () -> missing.add(reference));
+    }
+    return missing.isEmpty()
+        ? Verdict.accepted(names)
+        : Verdict.refused(
+            Rejection.invalidArgument(
+                Words.plural(missing.size(), "secret")
+                    + " not found: "
+                    + String.join(", ", missing)));
+  }
+
+  /**
+   * Only the availability can change.
+   *
+   * @throws RejectedException if there is no such word
+   */
+  public static Command<VolumeId> update(
+      String reference, long version, Optional<String> availability) {
+    Optional<String> wanted =
+        availability.orElse("").isEmpty()
+            ? Optional.empty()
+            : VolumeSpecs.availability(availability);
+    return on(
+        reference,
+        volume ->
+            (draft, context) ->
+                draft.isCurrent(volume, version)
+                    ? put(
+                        draft,
+                        volume.withSpec(
+                            volume.spec().withAvailability(wanted.or(volume.spec()::availability))),
+                        context)
+                    : Verdict.refused(Rejection.outOfSequence()));
+  }
+
+  /** Has the plugin delete the storage, and then the volume goes. */
+  public static Command<VolumeId> remove(String reference) {
+    return on(
+        reference,
+        volume ->
+            (draft, context) ->
+                volume.publications().isEmpty()
+                    ? put(
+                        draft,
+                        volume.withBookkeeping(volume.bookkeeping().withPendingDelete(true)),
+                        context)
+                    : Verdict.refused(Rejection.failedPrecondition("volume is still in use")));
+  }
+
+  /** {@code rm --force}: the storage stays as it is, and tasks that run go on. */
+  public static Command<VolumeId> forget(String reference) {
+    return on(
+        reference,
+        volume ->
+            (draft, context) -> {
+              for (Publication one : volume.publications()) {
+                VolumeKeeper.users(draft.state(), volume, one).stream()
+                    .filter(task -> task.state().isBefore(TaskState.RUNNING))
+                    .forEach(
+                        task ->
+                            VolumeKeeper.evict(
+                                draft,
+                                task,
+                                "its volume " + volume.name() + " was removed",
+                                context));
+              }
+              draft.remove(volume);
+              return Verdict.accepted(volume.id());
+            });
+  }
+
+  private static Command<VolumeId> on(
+      String reference, Function<Volume, Command<VolumeId>> command) {
+    return Command.of(
+        VolumeId::new,
+        (draft, context) ->
+            References.volume(draft.state(), reference)
+                .then(found -> command.apply(found).decide(draft, context)));
+  }
+
+  private static Verdict<VolumeId> put(Draft draft, Volume volume, DecisionContext context) {
+    draft.put(volume.withUpdatedAt(context.wallClock()));
+    return Verdict.accepted(volume.id());
+  }
+}

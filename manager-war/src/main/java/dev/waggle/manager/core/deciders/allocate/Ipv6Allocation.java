@@ -1,0 +1,52 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.IpPrefix;
+import dev.waggle.model.net.Ipv6;
+import dev.waggle.model.net.Ipv6Pool;
+import dev.waggle.model.net.OverlayPools;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.spec.network.IpamConfig;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Gives a network its IPv6 subnet and gateway, in the spelling of engines and kernels. */
+final class Ipv6Allocation {
+  private Ipv6Allocation() {}
+
+  static IpamConfig config(Network network, Subnet span, String ipv4Gateway) {
+    Optional<IpamConfig> asked =
+        OverlayPools.of(network.spec().ipamOptions()).ipv6Configs().stream().findFirst();
+    IpPrefix subnet =
+        IpPrefix.of(asked.flatMap(IpamConfig::subnet).orElseGet(() -> uniqueLocal(network)));
+    Optional<IpPrefix> range = asked.flatMap(IpamConfig::range).map(IpPrefix::of);
+    String gateway =
+        asked
+            .flatMap(IpamConfig::gateway)
+            .map(Ipv6::canonical)
+            .orElse(
+                new Ipv6Pool(subnet, range.orElse(subnet), Optional.empty(), span)
+                    .address(ipv4Gateway));
+    return new IpamConfig(
+        Optional.of(text(subnet)),
+        range.map(Ipv6Allocation::text),
+        Optional.of(gateway),
+        asked.flatMap(IpamConfig::auxiliaryAddresses),
+        Extra.NONE);
+  }
+
+  /** With 56 bits that are as random as the network's id, no two are the same (RFC 4193). */
+  private static String uniqueLocal(Network network) {
+    long hash =
+        UUID.nameUUIDFromBytes(network.key().getBytes(StandardCharsets.US_ASCII))
+            .getLeastSignificantBits();
+    return "fd%02x:%x:%x:%x::/64"
+        .formatted(hash >> 48 & 0xff, hash >> 32 & 0xffff, hash >> 16 & 0xffff, hash & 0xffff);
+  }
+
+  private static String text(IpPrefix prefix) {
+    return Ipv6.text(prefix.first()) + "/" + prefix.length();
+  }
+}

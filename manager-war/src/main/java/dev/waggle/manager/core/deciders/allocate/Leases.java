@@ -1,0 +1,99 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.manager.core.deciders.allocate.LeaseAllocation.Wanted;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeNetwork;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The allocator's steps for standalone containers: it grants leases, and recalls the slices that
+ * stand in somebody's way. It remembers only which nodes lack something.
+ */
+final class Leases {
+  private final SortedMap<NodeId, List<Wanted>> lacking = new TreeMap<>();
+
+  void grant(Draft draft, Pools pools, boolean hasFreed) {
+    if (draft.isAboutEverything()) {
+      lacking.clear();
+    }
+    SortedSet<NodeId> due = draft.changedNodes();
+    if (!draft.changedNetworks().isEmpty()) {
+      draft.state().nodes().keys().forEach(due::add);
+    } else if (hasFreed) {
+      due.addAll(lacking.keySet());
+    }
+    LeaseAllocation allocation = new LeaseAllocation(draft, pools);
+    for (NodeId id : due) {
+      lacking.put(id, allocation.settle(id));
+      lacking.remove(id, List.of());
+    }
+  }
+
+  /**
+   * Asks for all slices of a network that has no address left, and for the one that holds an
+   * address that a user has chosen. A node that is cut off may use its slice, so only its own word
+   * frees it.
+   *
+   * @param awaited the spaces that services wait for
+   */
+  void recall(Draft draft, DecisionContext context, Collection<Set<String>> awaited) {
+    if (lacking.isEmpty() && awaited.isEmpty()) {
+      return;
+    }
+    List<Wanted> wanted = new ArrayList<>();
+    lacking.values().forEach(wanted::addAll);
+    for (Overlay overlay : draft.state().holdings().everywhere()) {
+      String space = Holding.addresses(overlay.id());
+      if (overlay.network().spec().isAttachable()
+          && awaited.stream().anyMatch(spaces -> spaces.contains(space))) {
+        wanted.add(new Wanted(overlay.id(), Optional.empty()));
+      }
+    }
+    for (Node node : wanted.isEmpty() ? List.<Node>of() : draft.state().nodes().stream().toList()) {
+      node.bookkeeping()
+          .network()
+          .filter(part -> part.reported().leases().isPresent())
+          .flatMap(part -> recalling(draft, part, wanted))
+          .filter(part -> Features.tryEnable(draft, context, Feature.LEASES))
+          .ifPresent(
+              part ->
+                  draft.put(
+                      node.withBookkeeping(node.bookkeeping().withNetwork(Optional.of(part)))));
+    }
+  }
+
+  /** Empty if nothing more is recalled from the node. */
+  private static Optional<NodeNetwork> recalling(
+      Draft draft, NodeNetwork part, List<Wanted> wanted) {
+    Stream<NetworkId> needed =
+        wanted.stream()
+            .filter(one -> one.ip().map(ip -> isIn(part.shareOf(one.network()), ip)).orElse(true))
+            .map(Wanted::network)
+            // Else the next round would end the recall, and begin it again.
+            .filter(id -> NodeAllocation.isShort(draft.state().holdings(), part, id));
+    List<NetworkId> all = Stream.concat(part.recalled().stream(), needed).distinct().toList();
+    return all.equals(part.recalled()) ? Optional.empty() : Optional.of(part.withRecalled(all));
+  }
+
+  private static boolean isIn(Optional<Subnet> slice, String ip) {
+    return slice.filter(one -> one.contains(Ipv4.number(ip))).isPresent();
+  }
+}

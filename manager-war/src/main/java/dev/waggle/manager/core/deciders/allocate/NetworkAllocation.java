@@ -1,0 +1,168 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.net.Ipv6Pool;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.net.OverlayPools;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.model.spec.network.IpamOptions;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Gives a network its subnet, gateway and VNI, and moves an idle one out of a host's way. Its spec
+ * was checked when it was created.
+ */
+record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, SubnetChoice subnets) {
+
+  /**
+   * Returns why the network is not as it should be; it is worth another try when something is
+   * freed.
+   */
+  Optional<String> settle(Network network) {
+    if (!Overlay.isAskedBy(network)) {
+      if (network.driverState().isEmpty()) {
+        draft.put(PredefinedNetworks.withoutAddresses(network));
+      }
+      return Optional.empty();
+    }
+    Optional<Overlay> overlay = Overlay.of(network);
+    return overlay.isPresent()
+        ? move(overlay.get())
+        : allocate(network).map(why -> "network " + network.name() + ": " + why);
+  }
+
+  /** What the user has said of its IPv4 addresses. */
+  static List<IpamConfig> asked(Network network) {
+    return network.spec().ipamOptions().flatMap(IpamOptions::configs).orElse(List.of()).stream()
+        .filter(pool -> !pool.isIpv6())
+        .toList();
+  }
+
+  private Optional<String> move(Overlay overlay) {
+    if (!asked(overlay.network()).isEmpty() || subnets.ofHosts(overlay.subnet()).isEmpty()) {
+      return Optional.empty();
+    }
+    boolean inUse = isInUse(draft.base(), overlay.id()) || isInUse(draft.state(), overlay.id());
+    Optional<Subnet> other = inUse ? Optional.empty() : subnets.freeFor(overlay.network());
+    other.ifPresent(subnet -> put(overlay.network(), subnet, overlay.vni()));
+    return other.isPresent() ? Optional.empty() : Optional.of(overlay.clash());
+  }
+
+  private static boolean isInUse(ClusterState state, NetworkId id) {
+    return state
+            .holdings()
+            .tasksOn(id)
+            .flatMap(task -> state.tasks().get(task).stream())
+            .anyMatch(task -> !task.state().isBefore(TaskState.ASSIGNED))
+        || state.holdings().count(Holding.guests(id)) > 0
+        || state.nodes().stream()
+            .flatMap(node -> node.bookkeeping().network().stream())
+            .flatMap(part -> part.leases().stream())
+            .anyMatch(lease -> lease.network().equals(id));
+  }
+
+  private Optional<String> allocate(Network network) {
+    List<IpamConfig> asked = asked(network);
+    if (asked.isEmpty()) {
+      Optional<Subnet> free = subnets.freeDespiteWorkers(network);
+      return free.isPresent()
+          ? allocate(network, free.get())
+          : Optional.of(
+              "no free subnet in the address pools "
+                  + subnets.pools()
+                  + " (other networks or the nodes' host networks use them): remove a network, or"
+                  + " create this one with --subnet");
+    }
+    Subnet subnet = new OverlayPools(asked).span().orElseThrow();
+    return subnets
+        .taken(subnet)
+        .map(
+            other ->
+                subnet
+                    + " overlaps "
+                    + other
+                    + ", which another network holds until it is removed and its tasks have stopped")
+        .or(() -> allocate(network, subnet));
+  }
+
+  private Optional<String> allocate(Network network, Subnet subnet) {
+    Optional<String> lack =
+        new OverlayPools(configs(network, subnet)).ipv6().flatMap(Ipv6Pool::lack);
+    if (lack.isPresent()) {
+      return lack;
+    }
+    Optional<String> named = Optional.ofNullable(Overlay.optionsOf(network).get(Overlay.VNI));
+    Optional<Long> vni =
+        named.isEmpty()
+            ? pools.vnis().take()
+            : named.map(Long::valueOf).filter(number -> pools.isFree(Holding.VNIS, number));
+    vni.ifPresent(number -> put(network, subnet, number));
+    return vni.isPresent()
+        ? Optional.empty()
+        : Optional.of("its VXLAN id is in use: create it without the option " + Overlay.VNI);
+  }
+
+  private void put(Network network, Subnet subnet, long vni) {
+    Map<String, String> options = new TreeMap<>(Overlay.optionsOf(network));
+    options.put(Overlay.VNI, Long.toString(vni));
+    Driver ipam = new Driver(Optional.of("default"), Optional.empty(), Extra.NONE);
+    draft.put(
+        network
+            .withDriverState(
+                Optional.of(
+                    new Driver(
+                        Optional.of(OverlayLabels.DRIVER), Optional.of(options), Extra.NONE)))
+            .withIpamOptions(
+                Optional.of(
+                    new IpamOptions(
+                        Optional.of(ipam), Optional.of(configs(network, subnet)), Extra.NONE)))
+            .withUpdatedAt(context.wallClock()));
+  }
+
+  private List<IpamConfig> configs(Network network, Subnet span) {
+    List<IpamConfig> configs = new ArrayList<>();
+    for (IpamConfig asked : asked(network)) {
+      configs.add(config(Optional.of(asked), Subnet.of(asked.subnet().orElseThrow())));
+    }
+    if (configs.isEmpty()) {
+      configs.add(config(Optional.empty(), span));
+    }
+    if (network.spec().asksForIpv6()) {
+      configs.add(Ipv6Allocation.config(network, span, configs.get(0).gateway().orElseThrow()));
+    }
+    return configs;
+  }
+
+  private IpamConfig config(Optional<IpamConfig> asked, Subnet subnet) {
+    Map<String, String> auxiliary = asked.map(IpamConfig::auxiliaryOrEmpty).orElse(Map.of());
+    Optional<Subnet> range = asked.flatMap(IpamConfig::range).flatMap(Subnet::parse);
+    long first = Math.max(subnet.first() + 1, range.orElse(subnet).first());
+    while (first < subnet.last() - 1
+        && (!pools.isFree(Holding.MACHINES, first) || auxiliary.containsValue(Ipv4.text(first)))) {
+      first++;
+    }
+    long gateway = Ipv4.parse(asked.flatMap(IpamConfig::gateway).orElse("")).orElse(first);
+    return new IpamConfig(
+        Optional.of(subnet.toString()),
+        range.map(Subnet::toString),
+        Optional.of(Ipv4.text(gateway)),
+        asked.flatMap(IpamConfig::auxiliaryAddresses),
+        Extra.NONE);
+  }
+}

@@ -1,0 +1,114 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Holdings;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeNetwork;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Gives a node that carries networks its number, its address on ingress and its slices. */
+record NodeAllocation(Draft draft, Pools pools) {
+  /** Returns whether the node has all that it needs, and nothing of a removed network. */
+  boolean settle(Node node) {
+    Optional<NodeNetwork> found =
+        node.bookkeeping()
+            .network()
+            .filter(part -> part.reported().carries() || part.number() != 0);
+    if (found.isEmpty()) {
+      return true;
+    }
+    NodeNetwork part = found.get();
+    Holdings holdings = draft.state().holdings();
+    // A slice stays while tasks stop on a removed network: an engine cannot change it under them.
+    Map<String, String> shares = new TreeMap<>(part.shares());
+    shares
+        .keySet()
+        .removeIf(
+            id ->
+                holdings.everywhere().contains(new NetworkId(id))
+                    || holdings.tasksOn(new NetworkId(id)).findAny().isEmpty());
+    boolean settled = shares.isEmpty();
+    List<NetworkId> recalled =
+        part.recalled().stream().filter(id -> isShort(holdings, part, id)).toList();
+    settled &= recalled.isEmpty();
+    Optional<Overlay> ingress =
+        holdings.ingressOverlays().stream()
+            .filter(one -> part.shareOf(one.id()).filter(one.subnet()::overlaps).isPresent())
+            .findFirst()
+            .or(() -> pools.ingress(Optional.empty()));
+    for (Overlay overlay : holdings.everywhere()) {
+      if (overlay.network().spec().isIngress() && !ingress.equals(Optional.of(overlay))) {
+        continue; // one address serves for all of them
+      }
+      boolean isRecalled = recalled.contains(overlay.id());
+      if (isRecalled && (isReturned(part, overlay.id()) || part.shareOf(overlay.id()).isEmpty())) {
+        shares.remove(overlay.id().value());
+        continue;
+      }
+      Optional<Subnet> share =
+          part.shareOf(overlay.id())
+              .filter(overlay.subnet()::overlaps)
+              .filter(held -> isItsOwn(Holding.share(overlay.id(), held)))
+              .or(() -> take(overlay, part));
+      share.ifPresent(given -> shares.put(overlay.id().value(), given.toString()));
+      settled &= share.isPresent();
+    }
+    int number =
+        part.number() != 0 && isItsOwn(new Holding(Holding.NODE_NUMBERS, part.number()))
+            ? part.number()
+            : pools.nodeNumbers().take().orElse(0L).intValue();
+    draft.put(
+        node.withBookkeeping(
+            node.bookkeeping()
+                .withNetwork(
+                    Optional.of(
+                        part.with().number(number).shares(shares).recalled(recalled).build()))));
+    return settled && number != 0;
+  }
+
+  /**
+   * Whether a recall stays. It ends only after the node has seen its slice go, so that no old word
+   * of the node frees the next one.
+   */
+  static boolean isShort(Holdings holdings, NodeNetwork part, NetworkId id) {
+    return holdings
+        .everywhere()
+        .get(id)
+        .filter(
+            overlay ->
+                part.shareOf(id).isPresent()
+                    || isReturned(part, id)
+                    || holdings.count(Holding.addresses(id)) > overlay.range().size() / 4)
+        .isPresent();
+  }
+
+  private static boolean isReturned(NodeNetwork part, NetworkId id) {
+    return part.reported().leases().filter(claims -> claims.returned().contains(id)).isPresent();
+  }
+
+  /**
+   * A manager that has joined with an older version lacks what nodes held, and may give it again.
+   */
+  private boolean isItsOwn(Holding held) {
+    return !draft.state().holdings().isShared(held.space(), held.number());
+  }
+
+  private Optional<Subnet> take(Overlay overlay, NodeNetwork part) {
+    return overlay.network().spec().isIngress()
+        ? pools.addresses(overlay).take().map(address -> new Subnet(address, 32))
+        : pools.takeSlice(overlay, part.reported().leases().isPresent() && canLease());
+  }
+
+  private boolean canLease() {
+    return Features.isAvailable(draft.state(), Feature.LEASES);
+  }
+}

@@ -1,0 +1,118 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.model.id.ServiceId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.PrimitiveIterator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+
+/**
+ * The free numbers of one space, for one round, which checks each at most once. Those that rest
+ * come last, the oldest first: nobody waits while something is free and not {@linkplain Pins
+ * pinned}.
+ */
+final class NumberPool {
+  private final String space;
+  private final PrimitiveIterator.OfLong candidates;
+  private final LongPredicate isFree;
+  private final Quarantine quarantine;
+  private final Queue<Quarantined> passed =
+      new PriorityQueue<>(
+          Comparator.comparingLong(Quarantined::sinceMillis)
+              .thenComparingLong(Quarantined::number));
+  private final List<Long> pinned = new ArrayList<>();
+  private Optional<NumberPool> reserve = Optional.empty();
+  private OptionalLong next = OptionalLong.empty();
+  private boolean awaits;
+
+  private record Quarantined(long sinceMillis, long number) {}
+
+  /**
+   * @param candidates in the order in which they are handed out
+   */
+  NumberPool(String space, LongStream candidates, LongPredicate isFree, Quarantine quarantine) {
+    this.space = space;
+    this.candidates = candidates.iterator();
+    this.isFree = isFree;
+    this.quarantine = quarantine;
+  }
+
+  /** Goes on with the other pool when even its quarantined numbers are taken. */
+  NumberPool before(NumberPool other) {
+    reserve = Optional.of(other);
+    return this;
+  }
+
+  boolean hasNext() {
+    while (next.isEmpty() && candidates.hasNext()) {
+      long number = candidates.nextLong();
+      if (!isFree.test(number)) {
+        continue;
+      }
+      if (quarantine.pins().isPinned(new Holding(space, number))) {
+        pinned.add(number);
+      } else {
+        quarantine
+            .since(new Holding(space, number))
+            .ifPresentOrElse(
+                since -> passed.add(new Quarantined(since, number)),
+                () -> next = OptionalLong.of(number));
+      }
+    }
+    while (next.isEmpty() && !passed.isEmpty()) {
+      next = LongStream.of(passed.remove().number()).filter(isFree).findFirst();
+    }
+    if (next.isEmpty() && !awaits) {
+      awaits = true;
+      pinned.forEach(number -> quarantine.pins().await(new Holding(space, number)));
+    }
+    return next.isPresent() || reserve.filter(NumberPool::hasNext).isPresent();
+  }
+
+  /** Whether there is one for the service, be it a pinned one of its own. */
+  boolean hasNext(ServiceId service) {
+    return hasNext()
+        || pinnedOf(service).isPresent()
+        || reserve.filter(other -> other.hasNext(service)).isPresent();
+  }
+
+  /** Its own pinned numbers come last: to an absent node they lead nowhere until it is back. */
+  Optional<Long> take(ServiceId service) {
+    return take()
+        .or(() -> pinnedOf(service).filter(pinned::remove))
+        .or(() -> reserve.flatMap(other -> other.take(service)));
+  }
+
+  /** Of a pool that is used up: an absent node that keeps numbers from being handed out. */
+  Optional<String> pinnedBy() {
+    return pinned.stream()
+        .flatMap(number -> quarantine.pins().holder(new Holding(space, number)).stream())
+        .findFirst()
+        .or(() -> reserve.flatMap(NumberPool::pinnedBy));
+  }
+
+  private Optional<Long> pinnedOf(ServiceId service) {
+    return pinned.stream()
+        .filter(number -> quarantine.pins().belongsTo(new Holding(space, number), service))
+        .filter(isFree::test)
+        .findFirst();
+  }
+
+  /** Empty if none is left. */
+  Optional<Long> take() {
+    if (!hasNext() || next.isEmpty()) {
+      return reserve.flatMap(NumberPool::take);
+    }
+    long number = next.orElseThrow();
+    next = OptionalLong.empty();
+    quarantine.took(space, number);
+    return Optional.of(number);
+  }
+}

@@ -1,0 +1,76 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Releases;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Recently freed addresses, subnets and numbers, and the last number taken in each space. Only the
+ * leader keeps this: it says which free number is best. Its {@link Pins} say which is not to be
+ * had.
+ */
+final class Quarantine {
+  /** By then nodes and clients have forgotten who had it. */
+  static final long QUARANTINE_MILLIS = 60_000;
+
+  private static final int MOST_CURSORS = 4_096;
+
+  private final Map<Holding, Long> freedMillis = new LinkedHashMap<>();
+  private final Map<String, Long> lastTaken = new LinkedHashMap<>();
+
+  private final Pins pins;
+
+  Quarantine(Releases releases) {
+    this.pins = new Pins(releases);
+  }
+
+  Pins pins() {
+    return pins;
+  }
+
+  /** Records what was freed since the last round, and returns the spaces that it belongs to. */
+  Set<String> update(Draft draft, long nowMillis) {
+    if (draft.isAboutEverything()) {
+      lastTaken.clear(); // another leader may have gone on
+    }
+    Iterator<Long> oldest = freedMillis.values().iterator();
+    while (oldest.hasNext() && oldest.next() <= nowMillis - QUARANTINE_MILLIS) {
+      oldest.remove();
+    }
+    Set<String> spaces = pins.update(draft);
+    draft.events().stream()
+        .filter(event -> !Holding.isUntouched(event.before(), event.after()))
+        .flatMap(event -> event.before().stream())
+        .flatMap(former -> Holding.of(former).stream())
+        .filter(held -> !draft.base().holdings().isHeld(held.space(), held.number()))
+        .forEach(
+            freed -> {
+              freedMillis.remove(freed);
+              freedMillis.put(freed, nowMillis);
+              spaces.add(freed.space());
+            });
+    return spaces;
+  }
+
+  /** When it was freed, in cluster time; empty if its quarantine is over. */
+  Optional<Long> since(Holding free) {
+    return Optional.ofNullable(freedMillis.get(free));
+  }
+
+  Optional<Long> lastTaken(String space) {
+    return Optional.ofNullable(lastTaken.get(space));
+  }
+
+  void took(String space, long number) {
+    lastTaken.remove(space);
+    lastTaken.put(space, number);
+    if (lastTaken.size() > MOST_CURSORS) {
+      lastTaken.remove(lastTaken.keySet().iterator().next());
+    }
+  }
+}

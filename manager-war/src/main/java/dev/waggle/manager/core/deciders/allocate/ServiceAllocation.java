@@ -1,0 +1,111 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.object.service.VirtualIp;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.ResolutionMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives a service its VIPs and the published ports that it has left open. */
+record ServiceAllocation(Draft draft, Pools pools) {
+  /** Gives what there is, and returns what there is not. */
+  List<Shortage> settle(Service service) {
+    ServiceSpec spec = service.spec();
+    Endpoint endpoint = service.endpoint().changedTo(spec);
+    List<Shortage> shortages = new ArrayList<>();
+    List<VirtualIp> vips = new ArrayList<>();
+    if (endpoint.spec().modeOrDefault() == ResolutionMode.VIP) {
+      for (NetworkAttachment on :
+          NetworkTargets.attachments(draft.state(), spec.networksInForce(), spec.endpointSpec())) {
+        Network network =
+            on.network().spec().isIngress() ? ingress(service).orElse(on.network()) : on.network();
+        vips.add(new VirtualIp(network.id().value(), vip(service, network, shortages)));
+      }
+    }
+    List<PortConfig> ports = new ArrayList<>();
+    for (PortConfig port : endpoint.portsOrEmpty()) {
+      PortConfig asked = endpoint.spec().portsOrEmpty().get(ports.size());
+      ports.add(asked.isDynamic() && needsNumber(port) ? numbered(port, shortages) : port);
+    }
+    draft.put(
+        service.withEndpoint(
+            new Endpoint(
+                endpoint.spec(),
+                Optional.of(ports).filter(all -> !all.isEmpty()),
+                Optional.of(vips).filter(all -> !all.isEmpty()))));
+    return shortages;
+  }
+
+  /** Whether it had all that it needs before this round, and still has. */
+  boolean isSettled(Service service) {
+    return !draft.changes(service)
+        && service.endpoint().portsOrEmpty().stream().noneMatch(PortConfig::isDynamic)
+        && service.endpoint().virtualIpsOrEmpty().stream()
+            .allMatch(
+                vip ->
+                    draft
+                        .state()
+                        .networks()
+                        .get(new NetworkId(vip.networkId()))
+                        .flatMap(Overlay::of)
+                        .filter(overlay -> vip.addr().filter(overlay::has).isEmpty())
+                        .isEmpty());
+  }
+
+  /** The ingress network where it has its VIP, or can get one. */
+  private Optional<Network> ingress(Service service) {
+    return draft.state().holdings().ingressOverlays().stream()
+        .filter(overlay -> service.endpoint().vipOn(overlay.id()).filter(overlay::has).isPresent())
+        .findFirst()
+        .or(() -> pools.ingress(Optional.of(service.id())))
+        .map(Overlay::network);
+  }
+
+  private Optional<String> vip(Service service, Network network, List<Shortage> shortages) {
+    return Overlay.of(network)
+        .flatMap(
+            overlay -> {
+              Optional<String> vip =
+                  service
+                      .endpoint()
+                      .vipOn(network.id())
+                      .filter(overlay::has)
+                      .or(() -> pools.addresses(overlay).take(service.id()).map(overlay::cidr));
+              if (vip.isEmpty()) {
+                shortages.add(Shortage.ofAddresses(overlay, pools.addresses(overlay)));
+              }
+              return vip;
+            });
+  }
+
+  /** A manager of the version before does not know chosen numbers, and lets a user name one. */
+  private boolean needsNumber(PortConfig port) {
+    return Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)
+        && (port.isDynamic()
+            || draft
+                .state()
+                .holdings()
+                .isShared(Holding.ports(port.protocolOrDefault()), port.publishedPortOrZero()));
+  }
+
+  private PortConfig numbered(PortConfig port, List<Shortage> shortages) {
+    Optional<Long> number = pools.ports(port.protocolOrDefault()).take();
+    if (number.isEmpty()) {
+      shortages.add(Shortage.ofPorts(port.protocolOrDefault()));
+    }
+    return port.withPublishedPort(number);
+  }
+}

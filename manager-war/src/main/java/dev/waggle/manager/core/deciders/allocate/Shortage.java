@@ -1,0 +1,61 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.manager.core.deciders.network.IngressExtensions;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.spec.network.PortProtocol;
+import java.util.stream.Collectors;
+
+/**
+ * Why a service or task cannot have what it needs.
+ *
+ * @param space in which something must be freed first; a change of networks may always help
+ * @param text for the status of the task
+ */
+record Shortage(String space, String text) {
+  static Shortage ofNetwork(String text) {
+    return new Shortage(Holding.SUBNETS, text);
+  }
+
+  static Shortage ofAddresses(Overlay overlay, NumberPool usedUp) {
+    boolean isIngress = overlay.network().spec().isIngress();
+    String prune =
+        overlay.network().spec().isAttachable()
+            ? "remove its stopped containers with docker container prune on each node, "
+            : "";
+    String advice =
+        usedUp
+            .pinnedBy()
+            .map(
+                node ->
+                    "the absent node "
+                        + node
+                        + " may still send traffic to the unused ones: start or unlock it, or remove"
+                        + " it with docker node rm")
+            .map(text -> isIngress ? text + ", or " + IngressExtensions.ADVICE : text)
+            .orElse(
+                isIngress
+                    ? IngressExtensions.ADVICE
+                    : prune + "run fewer tasks on it, or create it with a larger --subnet");
+    return new Shortage(
+        Holding.addresses(overlay.id()),
+        "network "
+            + overlay.network().name()
+            + ": no free address in "
+            + overlay.pools().ipv4().stream()
+                .map(pool -> pool.range().toString())
+                .collect(Collectors.joining(", "))
+            + ": "
+            + advice);
+  }
+
+  static Shortage ofPorts(PortProtocol protocol) {
+    return new Shortage(
+        Holding.ports(protocol),
+        "no free port from "
+            + Pools.FIRST_PORT
+            + " to "
+            + Pools.LAST_PORT
+            + ": specify the published port");
+  }
+}

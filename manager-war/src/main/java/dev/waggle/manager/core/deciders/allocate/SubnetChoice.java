@@ -1,0 +1,178 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Holding;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.net.ReservedSubnets;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds subnets in the swarm's address pools.
+ *
+ * @param used what the hosts have for other ends
+ */
+record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
+  private static final int USUAL = 24;
+  private static final int ATTACHABLE = 22;
+  private static final int ROOMY_POOL = 16;
+  private static final int EXTENSION = 20;
+  private static final int SMALLEST_EXTENSION = 26;
+
+  List<Subnet> pools() {
+    return draft
+        .state()
+        .cluster()
+        .flatMap(Cluster::defaultAddrPool)
+        .orElse(List.of("10.0.0.0/8"))
+        .stream()
+        .flatMap(pool -> Subnet.parse(pool).stream())
+        .toList();
+  }
+
+  /**
+   * The same, even if workers report that they use all that is left. Those that report most are
+   * ignored first, so one worker can neither stop new networks nor put them on another's subnet.
+   */
+  Optional<Subnet> freeDespiteWorkers(Network network) {
+    return freeFor(network)
+        .or(
+            () -> {
+              List<Node> workers =
+                  draft.state().nodes().stream()
+                      .filter(
+                          node -> node.role() != Role.MANAGER && usedBy(node).findAny().isPresent())
+                      .sorted(
+                          Comparator.comparingLong(SubnetChoice::addressesUsed)
+                              .reversed()
+                              .thenComparing(Node::id))
+                      .toList();
+              return ignoring(workers)
+                  .freeFor(network)
+                  .flatMap(
+                      any ->
+                          IntStream.rangeClosed(1, workers.size())
+                              .mapToObj(
+                                  count -> ignoring(workers.subList(0, count)).freeFor(network))
+                              .flatMap(Optional::stream)
+                              .findFirst());
+            });
+  }
+
+  private SubnetChoice ignoring(List<Node> workers) {
+    Set<NodeId> ignored = workers.stream().map(Node::id).collect(Collectors.toSet());
+    return new SubnetChoice(
+        draft,
+        quarantine,
+        draft.state().nodes().stream()
+            .filter(node -> !ignored.contains(node.id()))
+            .flatMap(SubnetChoice::usedBy)
+            .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  private static Stream<Subnet> usedBy(Node node) {
+    return node.bookkeeping().network().stream()
+        .flatMap(part -> part.reported().used().stream())
+        .map(Subnet::of);
+  }
+
+  private static long addressesUsed(Node node) {
+    return usedBy(node).mapToLong(subnet -> subnet.last() - subnet.first() + 1).sum();
+  }
+
+  /** One of the swarm's size; an attachable network needs room for slices, too. */
+  Optional<Subnet> freeFor(Network network) {
+    return Overlay.isExtension(network) ? forExtension() : ofUsualSize(network);
+  }
+
+  /** From the end of a pool, out of the way of the networks that follow; at most its quarter. */
+  Optional<Subnet> forExtension() {
+    for (int length = EXTENSION; length <= SMALLEST_EXTENSION; length++) {
+      for (Subnet pool : pools()) {
+        long size = new Subnet(pool.first(), length).size();
+        for (long at = pool.last() + 1 - size;
+            4 * size <= pool.size() && at >= pool.first();
+            at -= size) {
+          Subnet candidate = new Subnet(at, length);
+          if (taken(candidate)
+              .or(() -> ReservedSubnets.overlapping(candidate))
+              .or(() -> ofHosts(candidate))
+              .isEmpty()) {
+            return Optional.of(candidate);
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Subnet> ofUsualSize(Network network) {
+    int length =
+        draft
+            .state()
+            .cluster()
+            .map(cluster -> (int) cluster.subnetSize())
+            .filter(size -> size > 0)
+            .orElse(USUAL);
+    boolean larger =
+        network.spec().isAttachable()
+            && length == USUAL
+            && pools().stream().anyMatch(pool -> pool.length() <= ROOMY_POOL);
+    return larger ? free(ATTACHABLE).or(() -> free(length)) : free(length);
+  }
+
+  /**
+   * The lowest that does not rest, so that a swarm stays in one corner of its pool; else the one
+   * that was freed first.
+   */
+  private Optional<Subnet> free(int length) {
+    SortedMap<Long, Subnet> quarantined = new TreeMap<>();
+    for (Subnet pool : pools()) {
+      long at = pool.first();
+      while (pool.length() <= length && at <= pool.last()) {
+        Subnet candidate = new Subnet(at, length);
+        Optional<Subnet> obstacle =
+            taken(candidate)
+                .or(() -> ReservedSubnets.overlapping(candidate))
+                .or(() -> ofHosts(candidate));
+        if (obstacle.isEmpty()) {
+          Optional<Long> since = quarantine.since(Holding.subnet(candidate));
+          if (since.isEmpty()) {
+            return Optional.of(candidate);
+          }
+          quarantined.putIfAbsent(since.get(), candidate);
+        }
+        at = Math.max(candidate.last(), obstacle.orElse(candidate).last()) + 1;
+      }
+    }
+    return quarantined.values().stream().findFirst();
+  }
+
+  /** The subnet of another network that overlaps it. */
+  Optional<Subnet> taken(Subnet subnet) {
+    return draft
+        .state()
+        .holdings()
+        .overlapping(subnet)
+        .or(() -> draft.base().holdings().overlapping(subnet));
+  }
+
+  /** The subnet of a host that overlaps it. */
+  Optional<Subnet> ofHosts(Subnet subnet) {
+    return used.stream().filter(subnet::overlaps).findFirst();
+  }
+}

@@ -1,0 +1,214 @@
+package dev.waggle.manager.core.deciders.allocate;
+
+import dev.waggle.dispatch.Brief;
+import dev.waggle.manager.core.deciders.restart.Orphaning;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Attaches a task to its networks before it gets a node, and takes its addresses when it has ended.
+ *
+ * @param unsettled why networks have no subnet
+ */
+record TaskAllocation(
+    Draft draft, DecisionContext context, Pools pools, Map<NetworkId, String> unsettled) {
+  private static final String OLDER_MANAGERS =
+      "overlay networks are not available until every manager is up and runs this version:"
+          + " upgrade or demote the others";
+
+  /**
+   * Returns what the task waits for.
+   *
+   * @param ofService what its service waits for
+   */
+  Optional<Shortage> settle(Task task, Optional<Shortage> ofService) {
+    if (task.state().isBefore(TaskState.ASSIGNED)
+        && !task.desiredState().isAfter(TaskState.COMPLETE)) {
+      return draft.state().specOf(task).flatMap(spec -> attach(task, spec, ofService));
+    }
+    if (task.networksAttachments().isPresent()
+        && !Orphaning.mayHaveContainer(draft.state(), task, context.clusterMillis())) {
+      draft.put(released(task));
+    } else if (task.nodeId().filter(node -> isDown(draft.state(), node)).isPresent()) {
+      draft.put(with(task, task.attachmentsOrEmpty().stream().map(this::whileDown).toList()));
+    }
+    return Optional.empty();
+  }
+
+  static boolean isDown(ClusterState state, NodeId id) {
+    return state
+        .nodes()
+        .get(id)
+        .filter(node -> node.status().state() == NodeState.DOWN)
+        .isPresent();
+  }
+
+  /**
+   * Of a removed network only the VNI stays: it keeps the task apart from the subnet's next
+   * network.
+   */
+  private NetworkAttachment whileDown(NetworkAttachment on) {
+    return on.addresses().isEmpty() || draft.state().networks().contains(on.network().id())
+        ? on
+        : new NetworkAttachment(
+            on.network().withIpamOptions(Optional.empty()),
+            List.of(),
+            on.aliases(),
+            on.driverOpts());
+  }
+
+  private static Task released(Task task) {
+    return with(
+        task,
+        task.attachmentsOrEmpty().stream().filter(on -> !Overlay.isAskedBy(on.network())).toList());
+  }
+
+  private static Task with(Task task, List<NetworkAttachment> attachments) {
+    return task.withNetworksAttachments(Optional.of(attachments).filter(all -> !all.isEmpty()));
+  }
+
+  /** All addresses or none: tasks that each held a part could wait for one another. */
+  private Optional<Shortage> attach(Task task, RetainedSpec spec, Optional<Shortage> ofService) {
+    List<NetworkAttachmentConfig> named = spec.taskTemplate().networksOrEmpty();
+    if (named.isEmpty() && spec.endpoint().filter(EndpointSpec::needsIngress).isEmpty()) {
+      return Optional.empty();
+    }
+    List<NetworkAttachment> wanted =
+        NetworkTargets.attachments(draft.state(), named, spec.endpoint()).stream()
+            .map(on -> on.network().spec().isIngress() ? onIngress(task, spec, on) : on)
+            .toList();
+    Optional<Shortage> shortage =
+        missing(named, spec.endpoint())
+            .or(() -> ofService)
+            .or(
+                () ->
+                    wanted.stream()
+                        .flatMap(on -> Overlay.of(on.network()).stream())
+                        .filter(
+                            overlay ->
+                                held(task, overlay).isEmpty()
+                                    && !pools.addresses(overlay).hasNext(spec.serviceId()))
+                        .findFirst()
+                        .map(overlay -> Shortage.ofAddresses(overlay, pools.addresses(overlay))));
+    if (shortage.isPresent()) {
+      draft.put(saying(released(task), Allocator.WAITING, shortage.map(Shortage::text)));
+    } else {
+      Task attached =
+          with(task, wanted.stream().map(on -> addressed(task, spec.serviceId(), on)).toList());
+      draft.put(
+          Allocator.holdsBack(task)
+              ? saying(attached, Allocator.ALLOCATED, Optional.empty())
+              : attached);
+    }
+    return shortage;
+  }
+
+  /** On the ingress network where it has its address, or can get one. */
+  private NetworkAttachment onIngress(Task task, RetainedSpec spec, NetworkAttachment first) {
+    return draft.state().holdings().ingressOverlays().stream()
+        .filter(overlay -> held(task, overlay).isPresent())
+        .findFirst()
+        .or(() -> pools.ingress(Optional.of(spec.serviceId())))
+        .map(
+            overlay ->
+                new NetworkAttachment(
+                    overlay.network(), List.of(), first.aliases(), first.driverOpts()))
+        .orElse(first);
+  }
+
+  /** The first of the networks that is not there, or has no subnet. */
+  Optional<Shortage> missing(List<NetworkAttachmentConfig> named, Optional<EndpointSpec> endpoint) {
+    ClusterState state = draft.state();
+    Stream<Optional<String>> ingress =
+        endpoint.filter(EndpointSpec::needsIngress).stream()
+            .map(
+                needs ->
+                    fault(
+                        state.holdings().ingress(),
+                        Features.isEnabled(state, Feature.OVERLAY_NETWORKS)
+                            ? "no ingress network is present: create one with \"docker network"
+                                + " create --driver overlay --ingress ingress\""
+                            : OLDER_MANAGERS));
+    Stream<Optional<String>> others =
+        named.stream()
+            .filter(config -> !NetworkTargets.isOfHosts(config))
+            .map(
+                config ->
+                    fault(
+                        NetworkTargets.find(state, config),
+                        Brief.text(
+                            "network "
+                                + config.target().orElse("")
+                                + " not found: create it, then update the service")));
+    return Stream.concat(ingress, others)
+        .flatMap(Optional::stream)
+        .findFirst()
+        .map(Shortage::ofNetwork);
+  }
+
+  private Optional<String> fault(Optional<Network> network, String ifAbsent) {
+    return network.isEmpty()
+        ? Optional.of(ifAbsent)
+        : network
+            .filter(found -> found.driverState().isEmpty())
+            .map(found -> unsettled.getOrDefault(found.id(), OLDER_MANAGERS));
+  }
+
+  private static Optional<NetworkAttachment> held(Task task, Overlay overlay) {
+    return attachment(task, overlay.id())
+        .filter(on -> on.addresses().stream().anyMatch(overlay::has));
+  }
+
+  private static Optional<NetworkAttachment> attachment(Task task, NetworkId network) {
+    return task.attachmentsOrEmpty().stream()
+        .filter(on -> on.network().id().equals(network))
+        .findFirst();
+  }
+
+  private NetworkAttachment addressed(Task task, ServiceId service, NetworkAttachment wanted) {
+    return Overlay.of(wanted.network())
+        .map(
+            overlay ->
+                held(task, overlay)
+                    .orElseGet(
+                        () ->
+                            new NetworkAttachment(
+                                wanted.network(),
+                                List.of(
+                                    overlay.cidr(
+                                        pools.addresses(overlay).take(service).orElseThrow())),
+                                wanted.aliases(),
+                                wanted.driverOpts())))
+        .or(() -> attachment(task, wanted.network().id()))
+        .orElse(wanted);
+  }
+
+  private Task saying(Task task, String message, Optional<String> err) {
+    TaskStatus status = task.status().withMessage(message).withErr(err);
+    return status.equals(task.status())
+        ? task
+        : Stamps.observed(task, status.withTimestamp(context.wallClock()), context);
+  }
+}

@@ -1,0 +1,3 @@
+/** Allocates subnets, addresses, published ports and VXLAN ids. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.manager.core.deciders.allocate;

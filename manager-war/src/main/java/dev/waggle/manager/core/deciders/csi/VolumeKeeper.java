@@ -1,0 +1,247 @@
+package dev.waggle.manager.core.deciders.csi;
+
+import dev.waggle.dispatch.volume.VolumeOrder;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.Volume;
+import dev.waggle.model.object.volume.Publication;
+import dev.waggle.model.object.volume.Publication.Holder;
+import dev.waggle.model.object.volume.Publication.Phase;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.volume.Sharing;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Drains cluster volumes, releases those that no task uses, and names their controllers. It follows
+ * the scheduler, so that a task's successor finds the volume still on its node.
+ *
+ * <p>No time frees a volume that a node may have mounted. Only that node's word does, or its
+ * removal.
+ */
+public final class VolumeKeeper implements Decider {
+  private static final long HANDOVER_MILLIS =
+      VolumeOrder.LEASE.plus(VolumeOrder.CONTROLLER_CALL).plusSeconds(5).toMillis();
+
+  /** For a removed node that is alive to hear of it, and to unmount. */
+  private static final long LEAVE_MILLIS = 15_000;
+
+  private final Predicate<NodeId> answers;
+  private long dueMillis = Long.MAX_VALUE;
+
+  /**
+   * @param answers whether the node has a session, and its engine works
+   */
+  public VolumeKeeper(Predicate<NodeId> answers) {
+    this.answers = answers;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    dueMillis = Long.MAX_VALUE;
+    if (draft.state().volumes().isEmpty()) {
+      return;
+    }
+    Set<NodeId> dirty = draft.dirtyNodes();
+    for (Volume volume : draft.state().volumes()) {
+      if (isAbandoned(volume)) {
+        draft.remove(volume);
+        continue;
+      }
+      Volume known =
+          isOfThisEpoch(draft.state(), volume) ? volume : doubted(draft.state(), volume, context);
+      boolean all = draft.changes(known) || known.spec().is(Availability.DRAIN);
+      List<Publication> next =
+          known.publications().stream()
+              .filter(one -> !isCovered(known, one))
+              .map(
+                  one ->
+                      all
+                              || dirty.contains(one.node())
+                              || !draft.state().nodes().contains(one.node())
+                          ? next(draft, known, one, context)
+                          : one)
+              .toList();
+      write(
+          draft,
+          controlled(
+              draft.state(),
+              next.equals(known.publications()) ? known : known.withPublications(next),
+              context),
+          context);
+    }
+  }
+
+  @Override
+  public long nextMillis() {
+    return dueMillis;
+  }
+
+  /** Removed, and there is no storage to delete. A first try that is under way is waited for. */
+  private static boolean isAbandoned(Volume volume) {
+    Volume.Bookkeeping kept = volume.bookkeeping();
+    return kept.pendingDelete()
+        && volume.info().isEmpty()
+        && (kept.controller().isEmpty() || kept.failure().isPresent());
+  }
+
+  /** Another node of the same machine needs the attachment, and will end it. */
+  private static boolean isCovered(Volume volume, Publication one) {
+    return one.phase() == Phase.DETACHING
+        && volume.publications().stream()
+            .anyMatch(
+                other ->
+                    other.phase() != Phase.DETACHING
+                        && other.storageNode().equals(one.storageNode()));
+  }
+
+  private Publication next(Draft draft, Volume volume, Publication one, DecisionContext context) {
+    if (one.phase() == Phase.DETACHING) {
+      return one;
+    }
+    if (volume.spec().is(Availability.DRAIN)) {
+      users(draft.state(), volume, one)
+          .forEach(
+              task -> evict(draft, task, "attached to volume which is being drained", context));
+    }
+    List<Task> users = users(draft.state(), volume, one);
+    if (one.phase() == Phase.ATTACHING
+        && (users.isEmpty()
+            || NodeStanding.isLost(draft.state(), one.node())
+                && users.stream().noneMatch(DesiredState::isWanted))) {
+      return one.in(Phase.DETACHING, context.freshId()); // its node was never told to mount it
+    }
+    if (!draft.state().nodes().contains(one.node())) {
+      long at =
+          one.freeAtMillis().orElse(context.clusterMillis() + one.stopMillis() + LEAVE_MILLIS);
+      return hasCome(at, context)
+          ? one.in(Phase.DETACHING, context.freshId())
+          : one.withFreeAtMillis(OptionalLong.of(at));
+    }
+    if (one.holder().isPresent()) {
+      Holder holder = one.holder().get();
+      boolean ended =
+          users.stream().noneMatch(task -> holder.task().equals(Optional.of(task.id())));
+      return one.withHolder(Optional.of(new Holder(holder.task(), holder.ticket(), ended)));
+    }
+    return users.isEmpty() && !one.isLeaving() ? one.in(Phase.UNMOUNTING, context.freshId()) : one;
+  }
+
+  /** One manager at a time makes a volume's calls, whoever leads: so none overtakes another. */
+  private Volume controlled(ClusterState state, Volume volume, DecisionContext context) {
+    Volume.Bookkeeping kept = volume.bookkeeping();
+    boolean needed = VolumeOrders.needsController(volume);
+    if (!needed && kept.controller().isEmpty()) {
+      return volume;
+    }
+    Predicate<Node> able = node -> NodePlugins.mayControl(node, volume) && answers.test(node.id());
+    Optional<Node> present = kept.controller().flatMap(state.nodes()::get).filter(able);
+    long at = kept.handoverAtMillis().orElse(context.clusterMillis() + HANDOVER_MILLIS);
+    if (kept.controller().isPresent() && present.isEmpty() && !hasCome(at, context)) {
+      return volume.withBookkeeping(kept.withHandoverAtMillis(OptionalLong.of(at)));
+    }
+    Optional<NodeId> next =
+        present
+            .or(
+                () ->
+                    state.nodes().stream()
+                        .filter(able)
+                        .max(Comparator.comparing(node -> node.key().equals(context.leaderNode()))))
+            .map(Node::id)
+            .filter(any -> needed);
+    return volume.withBookkeeping(
+        kept.withController(next).withHandoverAtMillis(OptionalLong.empty()));
+  }
+
+  private boolean hasCome(long millis, DecisionContext context) {
+    if (millis > context.clusterMillis()) {
+      dueMillis = Math.min(dueMillis, millis);
+    }
+    return millis <= context.clusterMillis();
+  }
+
+  /**
+   * A new epoch may lack entries, so the volume may have moved. It is attached again. If it has a
+   * single writer, all other nodes must release it first.
+   */
+  private static Volume doubted(ClusterState state, Volume volume, DecisionContext context) {
+    boolean oneWriter = volume.spec().sharing() == Sharing.ONEWRITER;
+    SortedMap<NodeId, Publication> all = new TreeMap<>();
+    if (volume.info().isPresent() && (oneWriter || volume.spec().isSingleNode())) {
+      for (Node node : state.nodes()) {
+        NodePlugins.storageNode(node, volume)
+            .ifPresent(
+                id ->
+                    all.put(
+                        node.id(),
+                        Publication.of(node.id(), id, Phase.UNMOUNTING, context.freshId())));
+      }
+    }
+    volume
+        .publications()
+        .forEach(
+            one ->
+                all.put(
+                    one.node(),
+                    one.in(
+                        one.isLeaving() ? Phase.UNMOUNTING : Phase.REATTACHING,
+                        context.freshId())));
+    all.replaceAll(
+        (node, one) ->
+            oneWriter && one.holder().isEmpty()
+                ? one.withHolder(Optional.of(new Holder(Optional.empty(), context.freshId(), true)))
+                : one);
+    return volume.withBookkeeping(
+        volume.bookkeeping().withEpoch(epoch(state)).withPublications(List.copyOf(all.values())));
+  }
+
+  public static long epoch(ClusterState state) {
+    return state.cluster().map(cluster -> cluster.bookkeeping().epoch()).orElse(0L);
+  }
+
+  static boolean isOfThisEpoch(ClusterState state, Volume volume) {
+    return volume.bookkeeping().epoch() == epoch(state);
+  }
+
+  public static List<Task> users(ClusterState state, Volume volume, Publication one) {
+    return state.tasksOn(one.node()).stream()
+        .filter(task -> !task.state().isTerminal() && task.volumeIds().contains(volume.id()))
+        .toList();
+  }
+
+  public static void evict(Draft draft, Task task, String why, DecisionContext context) {
+    if (DesiredState.isWanted(task)) {
+      draft.put(
+          Stamps.observed(
+              task,
+              task.status()
+                  .withState(TaskState.REJECTED)
+                  .withMessage(RestartRule.EVICTED_FROM_VOLUME)
+                  .withErr(why)
+                  .withTimestamp(context.wallClock()),
+              context));
+    }
+  }
+
+  static void write(Draft draft, Volume volume, DecisionContext context) {
+    if (!draft.state().volumes().get(volume.id()).equals(Optional.of(volume))) {
+      draft.put(volume.withUpdatedAt(context.wallClock()));
+    }
+  }
+}

@@ -1,0 +1,141 @@
+package dev.waggle.manager.core.deciders.csi;
+
+import dev.waggle.dispatch.volume.VolumeOrder;
+import dev.waggle.dispatch.volume.VolumeOrder.Action;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Volume;
+import dev.waggle.model.object.volume.Publication;
+import dev.waggle.model.object.volume.Publication.Holder;
+import dev.waggle.model.object.volume.VolumeDetails;
+import dev.waggle.model.spec.Driver;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What each agent is to do with cluster volumes. It follows from the state alone. */
+public final class VolumeOrders {
+  private VolumeOrders() {}
+
+  /** An order, and the publication that it is about. */
+  record Work(Action action, String ticket, Optional<Publication> publication) {
+    Work(Action action, Publication one) {
+      this(action, one.ticket(), Optional.of(one));
+    }
+  }
+
+  public static List<VolumeOrder> of(ClusterState state, NodeId node) {
+    return state.volumes().stream()
+        .flatMap(volume -> workOf(state, volume, node).map(work -> order(state, volume, work)))
+        .toList();
+  }
+
+  /** The nodes that may have an order about it. */
+  public static Stream<NodeId> nodesOf(Volume volume) {
+    return Stream.concat(
+        volume.bookkeeping().controller().stream(),
+        volume.publications().stream().map(Publication::node));
+  }
+
+  static boolean needsController(Volume volume) {
+    return ofController(volume).findAny().isPresent();
+  }
+
+  static Stream<Work> workOf(ClusterState state, Volume volume, NodeId node) {
+    if (!VolumeKeeper.isOfThisEpoch(state, volume)) {
+      return volume.on(node).map(one -> new Work(Action.AWAIT, one)).stream();
+    }
+    boolean controls =
+        volume.bookkeeping().controller().equals(Optional.of(node))
+            && volume.bookkeeping().handoverAtMillis().isEmpty();
+    return Stream.concat(
+        controls ? ofController(volume) : Stream.empty(),
+        volume.on(node).stream().flatMap(VolumeOrders::ofNode));
+  }
+
+  private static Stream<Work> ofController(Volume volume) {
+    if (volume.info().isEmpty()
+        || volume.bookkeeping().pendingDelete() && volume.publications().isEmpty()) {
+      Action action = volume.info().isEmpty() ? Action.CREATE : Action.DELETE;
+      return Stream.of(new Work(action, action + volume.key(), Optional.empty()));
+    }
+    return volume.publications().stream()
+        .flatMap(
+            one ->
+                switch (one.phase()) {
+                  case ATTACHING, REATTACHING ->
+                      rival(volume, one).isEmpty()
+                          ? Stream.of(new Work(Action.ATTACH, one))
+                          : Stream.empty();
+                  case DETACHING -> Stream.of(new Work(Action.DETACH, one));
+                  case PUBLISHED, UNMOUNTING -> Stream.empty();
+                });
+  }
+
+  private static Stream<Work> ofNode(Publication one) {
+    Stream<Work> confirm =
+        one
+            .holder()
+            .filter(Holder::ended)
+            .map(holder -> new Work(Action.CONFIRM, holder.ticket(), Optional.of(one)))
+            .stream();
+    return switch (one.phase()) {
+      case ATTACHING, REATTACHING -> Stream.concat(confirm, Stream.of(new Work(Action.AWAIT, one)));
+      case PUBLISHED -> Stream.concat(confirm, Stream.of(new Work(Action.MOUNT, one)));
+      case UNMOUNTING -> Stream.of(new Work(Action.UNMOUNT, one));
+      case DETACHING -> Stream.empty();
+    };
+  }
+
+  /** A publication that must end first. Only a new epoch has any. */
+  private static Optional<Publication> rival(Volume volume, Publication one) {
+    boolean single = volume.spec().isSingleNode();
+    return !single && one.holder().isEmpty()
+        ? Optional.empty()
+        : volume.publications().stream()
+            .filter(
+                other -> !other.node().equals(one.node()) && (single || other.holder().isPresent()))
+            .findFirst();
+  }
+
+  static VolumeOrder order(ClusterState state, Volume volume, Work work) {
+    Optional<Publication> one = work.publication();
+    Optional<String> failure =
+        one.isPresent() ? one.get().failure() : volume.bookkeeping().failure();
+    if (work.action() == Action.AWAIT) {
+      failure =
+          one.flatMap(own -> rival(volume, own))
+              .map(other -> "it " + VolumeTroubles.heldBy(state, volume, other))
+              .or(() -> VolumeTroubles.ofController(state, volume))
+              .or(() -> one.flatMap(Publication::failure));
+    }
+    return new VolumeOrder(
+        work.ticket(),
+        work.action(),
+        subject(volume, work.action()),
+        one.map(Publication::storageNode).orElse(""),
+        one.map(Publication::context).orElse(Map.of()),
+        one.flatMap(Publication::holder).flatMap(Holder::task),
+        failure);
+  }
+
+  private static VolumeOrder.Subject subject(Volume volume, Action action) {
+    VolumeOrder.Subject whole =
+        new VolumeOrder.Subject(
+            volume.id(),
+            volume.name(),
+            volume.plugin(),
+            Optional.of(volume.spec()),
+            volume
+                .bookkeeping()
+                .driver()
+                .flatMap(Driver::options)
+                .filter(any -> action == Action.CREATE)
+                .orElse(Map.of()),
+            volume.bookkeeping().secrets(),
+            volume.info().flatMap(VolumeDetails::volumeId).orElse(""),
+            volume.info().flatMap(VolumeDetails::volumeContext).orElse(Map.of()));
+    return action.isOfController() || action == Action.MOUNT ? whole : whole.bare();
+  }
+}

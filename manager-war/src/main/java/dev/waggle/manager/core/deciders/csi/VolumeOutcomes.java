@@ -1,0 +1,113 @@
+package dev.waggle.manager.core.deciders.csi;
+
+import dev.waggle.dispatch.volume.VolumeOrder.Action;
+import dev.waggle.dispatch.volume.VolumeOutcome;
+import dev.waggle.manager.core.deciders.csi.VolumeOrders.Work;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Volume;
+import dev.waggle.model.object.volume.Publication;
+import dev.waggle.model.object.volume.Publication.Phase;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Writes what agents report of their orders. A node is heard only on an order that it has now. */
+public final class VolumeOutcomes {
+  private VolumeOutcomes() {}
+
+  public static boolean hasNews(ClusterState state, NodeId node, List<VolumeOutcome> outcomes) {
+    return outcomes.stream()
+        .limit(VolumeOutcome.MOST)
+        .anyMatch(outcome -> answered(state, node, outcome).isPresent());
+  }
+
+  public static Command<NodeId> store(NodeId node, List<VolumeOutcome> outcomes) {
+    return (draft, context) -> {
+      outcomes.stream()
+          .limit(VolumeOutcome.MOST)
+          .forEach(outcome -> take(draft, node, outcome, context));
+      return Verdict.accepted(node);
+    };
+  }
+
+  /** The plugins of a forecast: a call succeeds at once, unless it has been failing. */
+  public static Decider ideal(Predicate<NodeId> answers) {
+    return (draft, context) -> {
+      ClusterState state = draft.state();
+      for (Volume volume : state.volumes()) {
+        for (NodeId node :
+            VolumeOrders.nodesOf(volume)
+                .filter(answers)
+                .filter(id -> !NodeStanding.isLost(state, id))
+                .toList()) {
+          VolumeOrders.workOf(state, volume, node)
+              .map(work -> VolumeOrders.order(state, volume, work))
+              .filter(order -> order.failure().isEmpty())
+              .forEach(order -> take(draft, node, VolumeOutcome.done(order), context));
+        }
+      }
+    };
+  }
+
+  private static Optional<Work> answered(ClusterState state, NodeId node, VolumeOutcome outcome) {
+    return state
+        .volumes()
+        .get(outcome.volume())
+        .flatMap(
+            volume ->
+                VolumeOrders.workOf(state, volume, node)
+                    .filter(work -> work.ticket().equals(outcome.ticket()))
+                    .filter(work -> outcome.isNewsFor(VolumeOrders.order(state, volume, work)))
+                    .findFirst());
+  }
+
+  private static void take(
+      Draft draft, NodeId node, VolumeOutcome outcome, DecisionContext context) {
+    Optional<Work> work = answered(draft.state(), node, outcome);
+    if (work.isEmpty()) {
+      return;
+    }
+    Volume volume = draft.state().volumes().get(outcome.volume()).orElseThrow();
+    Optional<Publication> one = work.get().publication();
+    Optional<String> failure = outcome.failure().map(VolumeOutcome::brief);
+    if (one.isPresent()) {
+      VolumeKeeper.write(
+          draft,
+          failure.isPresent()
+              ? volume.withPublication(one.get().withFailure(failure))
+              : after(work.get().action(), volume, one.get(), outcome, context),
+          context);
+    } else if (work.get().action() == Action.DELETE && failure.isEmpty()) {
+      draft.remove(volume);
+    } else {
+      VolumeKeeper.write(
+          draft,
+          volume
+              .withInfo(volume.info().or(outcome::created))
+              .withBookkeeping(volume.bookkeeping().withFailure(failure)),
+          context);
+    }
+  }
+
+  private static Volume after(
+      Action done, Volume volume, Publication one, VolumeOutcome outcome, DecisionContext context) {
+    return switch (done) {
+      case ATTACH ->
+          volume.withPublication(
+              one.in(Phase.PUBLISHED, context.freshId()).withContext(outcome.publishContext()));
+      case CONFIRM ->
+          volume.withPublication(one.withHolder(Optional.empty()).withFailure(Optional.empty()));
+      case UNMOUNT -> volume.withPublication(one.in(Phase.DETACHING, context.freshId()));
+      case DETACH -> volume.without(one.node());
+      case CREATE, DELETE, AWAIT, MOUNT ->
+          throw new AssertionError("no step of a publication: " + done);
+    };
+  }
+}

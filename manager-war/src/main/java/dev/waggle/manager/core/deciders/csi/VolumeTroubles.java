@@ -1,0 +1,61 @@
+package dev.waggle.manager.core.deciders.csi;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Volume;
+import dev.waggle.model.object.volume.Publication;
+import dev.waggle.model.object.volume.Publication.Phase;
+import java.util.Optional;
+
+/** Why a cluster volume does not get on, for the operator. */
+public final class VolumeTroubles {
+  private VolumeTroubles() {}
+
+  /** Empty while all goes well. */
+  public static Optional<String> of(ClusterState state, Volume volume) {
+    return ofController(state, volume)
+        .or(volume.bookkeeping()::failure)
+        .or(
+            () ->
+                volume.publications().stream()
+                    .filter(
+                        one -> one.failure().isPresent() || NodeStanding.isLost(state, one.node()))
+                    .findFirst()
+                    .map(one -> "it " + heldBy(state, volume, one)));
+  }
+
+  static Optional<String> ofController(ClusterState state, Volume volume) {
+    Optional<NodeId> controller = volume.bookkeeping().controller();
+    if (volume.bookkeeping().handoverAtMillis().isPresent()) {
+      return controller.map(
+          id ->
+              "manager "
+                  + name(state, id)
+                  + " is away, and its last call to the plugin must expire");
+    }
+    return controller.isEmpty() && VolumeOrders.needsController(volume)
+        ? Optional.of("install and enable the CSI plugin " + volume.plugin() + " on a manager")
+        : Optional.empty();
+  }
+
+  /** Completes "the volume …". */
+  static String heldBy(ClusterState state, Volume volume, Publication one) {
+    String name = name(state, one.node());
+    boolean listed = state.nodes().contains(one.node());
+    if (listed && one.phase() != Phase.DETACHING && NodeStanding.isLost(state, one.node())) {
+      return "may be in use on "
+          + name
+          + ", which is down: start that node, or power it off and run docker node rm "
+          + one.node();
+    }
+    return (one.isLeaving() || !listed ? "is being released by " : "is in use on ")
+        + name
+        + ofController(state, volume).or(one::failure).map(": "::concat).orElse("");
+  }
+
+  private static String name(ClusterState state, NodeId id) {
+    return state.nodes().get(id).map(Node::displayName).orElse(id.value());
+  }
+}

@@ -1,0 +1,209 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.dispatch.data.DataGuard;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.VolumeRules;
+import dev.waggle.model.spec.service.UpdateOrder;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** What people should know of a service's pinned data, and what they can do. */
+public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
+  public static final String PER_NODE = Label.VOLUMES.key() + "=" + VolumeRules.PER_NODE;
+  private static final int MAX_SLOTS = 50;
+
+  /** What ties its first slots to their nodes. */
+  public List<LocalData> ties() {
+    return LongStream.rangeClosed(1, Math.min(MAX_SLOTS, Math.max(1, service.spec().replicas())))
+        .boxed()
+        .flatMap(slot -> pins.ties(service, slot).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Where the spec may not do what its author expects. */
+  public List<String> ofSpec() {
+    return Stream.of(order(), unguardedOrder(), writers(), strays())
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** If its last update has dropped the mount of pinned data. */
+  public Optional<String> leftBehind() {
+    Set<String> keys =
+        DataClaims.mounted(service.spec(), 1).stream()
+            .map(LocalData::key)
+            .collect(Collectors.toSet());
+    return service.previousSpec().stream()
+        .flatMap(before -> DataClaims.mounted(before, 1).stream())
+        .filter(data -> data.writable() && !keys.contains(data.key()))
+        .flatMap(
+            data ->
+                pins
+                    .holder(data)
+                    .map(
+                        node ->
+                            "it no longer mounts the pinned %s at %s. That data stays on %s, and a rollback mounts it again"
+                                .formatted(data.shown(), data.target(), node.displayName()))
+                    .stream())
+        .findFirst();
+  }
+
+  private Optional<String> order() {
+    return ties().stream()
+        .filter(LocalData::writable)
+        .findFirst()
+        .flatMap(data -> order(data.shown()));
+  }
+
+  /** For data that the service writes, and that is pinned. */
+  public Optional<String> order(String data) {
+    boolean startsFirst =
+        Stream.of(service.spec().updateOrDefault(), service.spec().rollbackOrDefault())
+            .anyMatch(config -> config.orderOrDefault() == UpdateOrder.START_FIRST);
+    return Optional.of(
+            "it updates stop-first in spite of start-first, so that %s has one writer. The label %s=%s allows the overlap"
+                .formatted(data, Label.VOLUMES.key(), VolumeRules.OVERLAP))
+        .filter(
+            any ->
+                startsFirst
+                    && service.spec().isReplicated()
+                    && !service.policies().volumeRules().overlap());
+  }
+
+  private Optional<String> unguardedOrder() {
+    boolean overlaps =
+        VolumePins.follows(service)
+            && service.spec().updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
+            && ties().isEmpty();
+    return DataClaims.mounted(service.spec(), 1).stream()
+        .filter(data -> overlaps && data.writable())
+        .findFirst()
+        .map(
+            data ->
+                "with start-first its new task writes to %s beside the old one, or to another node's: a database needs stop-first"
+                    .formatted(data.shown()));
+  }
+
+  private Optional<String> writers() {
+    return pins.ties(service, 1).stream()
+        .filter(
+            data ->
+                data.writable()
+                    && !VolumePins.isSingle(service.spec())
+                    && !service.policies().volumeRules().overlap())
+        .filter(pins.ties(service, 2)::contains)
+        .findFirst()
+        .map(
+            data ->
+                "its %s replicas run on one node, and all write to %s. If each needs its own, put {{.Task.Slot}} into the name"
+                    .formatted(service.spec().replicas(), data.shown()));
+  }
+
+  private Optional<String> strays() {
+    return DataClaims.mounted(service.spec(), 1).stream()
+        .filter(
+            data ->
+                !pins.ties(service, 1).contains(data)
+                    && !TaskData.ignoresPins(service.policies())
+                    && pins.isPinned(data))
+        .findFirst()
+        .map(
+            data ->
+                "%s is pinned to %s, and tasks on other nodes do not get its data. %s, or accept that with the label %s"
+                    .formatted(
+                        data.shown(),
+                        pins.holder(data).map(Node::displayName).orElse("one node"),
+                        !data.isBind()
+                                && !VolumePins.follows(service)
+                                && service.spec().isReplicated()
+                                && service.policies().autoscale().isEmpty()
+                            ? "Keep them there with the label " + Label.VOLUMES.key() + "=pinned"
+                            : "Keep them there with a constraint",
+                        PER_NODE));
+  }
+
+  /** The first reason why a task is without its data, with the remedy. */
+  public Optional<String> trouble() {
+    return trouble(state.tasksOf(service.id()).stream());
+  }
+
+  /** The same of the tasks that have a node, for where those that wait are explained already. */
+  public Optional<String> troubleOnNodes() {
+    return trouble(state.tasksOf(service.id()).stream().filter(task -> task.nodeId().isPresent()));
+  }
+
+  private Optional<String> trouble(Stream<Task> tasks) {
+    return tasks
+        .filter(task -> DesiredState.isWanted(task) && !task.state().isTerminal())
+        .flatMap(task -> trouble(task).stream())
+        .findFirst();
+  }
+
+  /** Whether its node does not start it, because its data is gone or in Compose's hands. */
+  public static boolean isHeldByNode(Task task) {
+    return task.state().isBefore(TaskState.RUNNING)
+        && task.status()
+            .err()
+            .filter(
+                err ->
+                    (err.startsWith("pinned ") && err.contains(DataGuard.GONE))
+                        || err.startsWith(DataGuard.COMPOSE))
+            .isPresent();
+  }
+
+  private Optional<String> trouble(Task task) {
+    Node own = VolumePins.boundTo(state, task).orElse(null);
+    if (own != null) {
+      return task.status()
+          .err()
+          .filter(any -> isHeldByNode(task))
+          .map(err -> "on " + own.displayName() + ": " + err)
+          .or(
+              () ->
+                  pins.refusal(pins.ties(task), own)
+                      .map(
+                          why ->
+                              "a task runs on %s with a copy of its own, but %s, and the next task goes there. To keep this copy, add the label %s and a constraint for its node"
+                                  .formatted(own.displayName(), why, PER_NODE)));
+    }
+    return DataSearch.whyWaits(state, pins, task)
+        .filter(any -> task.dataHint().searched())
+        .or(
+            () ->
+                pins.ties(task).stream()
+                    .flatMap(
+                        data ->
+                            pins
+                                .holder(data)
+                                .filter(node -> NodeStanding.losesTasks(state, node.id()))
+                                .map(node -> away(node, data))
+                                .stream())
+                    .findFirst());
+  }
+
+  private String away(Node node, LocalData data) {
+    return "it waits for %s on %s until that node is %s again. %s"
+        .formatted(
+            data.shown(),
+            node.displayName(),
+            NodeStanding.isLost(state, node.id()) ? "Ready" : "active",
+            NodePins.howToMove(node, data));
+  }
+}

@@ -1,0 +1,107 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.DataHint;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Notes on each new task where its slot has left data: the earlier tasks may soon be deleted. */
+public final class DataHints implements Decider {
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    if (!state.hasUnassignedTasks()) {
+      return;
+    }
+    searchAgain(draft);
+    for (ServiceId id : draft.dirtyServices()) {
+      if (state.services().get(id).filter(DataHints::mayHaveData).isPresent()) {
+        draft.putTasks(
+            draft.dirtyTasks(id).stream()
+                .map(Task::id)
+                .distinct()
+                .filter(task -> !draft.base().tasks().contains(task))
+                .flatMap(task -> state.tasks().get(task).stream())
+                .map(task -> task.withDataHint(hint(state, id, task, draft.dataHint(id))))
+                .toList());
+      }
+    }
+  }
+
+  private static boolean mayHaveData(Service service) {
+    return !Place.isOnNodes(service)
+        && !TaskData.ignoresPins(service.policies())
+        && (service.policies().volumes().isPresent()
+            || !DataClaims.mounted(service.spec(), 1).isEmpty());
+  }
+
+  private static DataHint hint(
+      ClusterState state, ServiceId service, Task task, DataHint ofDeploy) {
+    List<TaskData> earlier =
+        state.tasksIn(service, task.slot()).stream()
+            .filter(old -> !old.id().equals(task.id()))
+            .sorted(Comparator.comparingLong(old -> -old.bookkeeping().createdAtMillis()))
+            .map(old -> new TaskData(state, old))
+            .toList();
+    return ofDeploy
+        .withLastNode(
+            earlier.stream()
+                .flatMap(old -> nodeWithData(old).stream())
+                .findFirst()
+                .or(ofDeploy::lastNode))
+        .withKept(earlier.stream().findFirst().map(DataHints::keptBy).orElse(List.of()));
+  }
+
+  private static List<String> keptBy(TaskData earlier) {
+    return earlier.hasRun()
+        ? earlier.kept().stream().filter(earlier.claimed()::contains).map(LocalData::key).toList()
+        : earlier.task().dataHint().kept();
+  }
+
+  /** A search has said nothing of data that had a pin then. */
+  private static void searchAgain(Draft draft) {
+    boolean pinLost =
+        draft.changedNodes().stream()
+            .flatMap(id -> draft.base().nodes().get(id).stream())
+            .anyMatch(
+                before ->
+                    Labels.pins(before.spec()).stream()
+                        .anyMatch(
+                            key ->
+                                draft
+                                    .state()
+                                    .nodes()
+                                    .get(before.id())
+                                    .filter(now -> NodePins.has(now, key))
+                                    .isEmpty()));
+    if (pinLost) {
+      draft.putTasks(
+          draft.state().unassignedTasks().stream()
+              .map(
+                  task ->
+                      task.withDataHint(
+                          task.dataHint().withSearched(false).withObstacle(Optional.empty())))
+              .toList());
+    }
+  }
+
+  private static Optional<NodeId> nodeWithData(TaskData earlier) {
+    return earlier.hasRun() && earlier.mounted().stream().anyMatch(LocalData::writable)
+        ? earlier.task().nodeId()
+        : earlier.task().dataHint().lastNode();
+  }
+}

@@ -1,0 +1,192 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * A question that the leader has for the nodes. The edge asks them, and submits the conclusion. It
+ * follows from the state alone, so a new leader asks again.
+ *
+ * @param tasks those that wait for the answer; none if it is about unused pins
+ */
+public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) {
+  /** What a task shows until the nodes have answered. */
+  public static final String UNDER_WAY = "asking the nodes for ";
+
+  /** For the tasks whose data has no node, and is not known to be new. */
+  public static Optional<DataSearch> ofWaiting(ClusterState state) {
+    if (!state.hasUnassignedTasks()
+        || state.servicesWithPolicies().stream()
+            .noneMatch(
+                service ->
+                    service.policies().pinned() || service.policies().volumes().isPresent())) {
+      return Optional.empty();
+    }
+    VolumePins pins = VolumePins.of(state);
+    List<Task> waiting =
+        state.services().stream()
+            .filter(VolumePins::follows)
+            .flatMap(service -> state.unassignedTasksOf(service.id()).stream())
+            .filter(task -> DesiredState.isWanted(task) && whyWaits(state, pins, task).isPresent())
+            .toList();
+    List<LocalData> sought =
+        waiting.stream()
+            .flatMap(task -> pins.withoutNode(groupOf(state, pins, task).data()).stream())
+            .toList();
+    return waiting.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new DataSearch(
+                nodesOf(state), queryFor(sought), waiting.stream().map(Task::id).toList()));
+  }
+
+  public static Optional<DataSearch> ofUnusedPins(ClusterState state) {
+    List<Node> holders =
+        nodesOf(state).stream().filter(node -> !Labels.pins(node.spec()).isEmpty()).toList();
+    if (holders.isEmpty()) {
+      return Optional.empty();
+    }
+    UnusedPins unused = new UnusedPins(state);
+    List<Node> asked = holders.stream().filter(node -> !unused.of(node).isEmpty()).toList();
+    return asked.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new DataSearch(
+                asked,
+                queryFor(asked.stream().flatMap(node -> unused.of(node).stream()).toList()),
+                List.of()));
+  }
+
+  /**
+   * The nodes whose disks count. One of an older version cannot answer: it holds nothing up until
+   * the swarm uses what that version lacks.
+   */
+  public static List<Node> nodesOf(ClusterState state) {
+    boolean all = Features.isEnabled(state, Feature.LOCAL_DATA);
+    return state.nodes().stream()
+        .filter(
+            node ->
+                !NodeStanding.hasLeft(state, node.id())
+                    && (all || node.supports(Feature.LOCAL_DATA)))
+        .toList();
+  }
+
+  /** Why the scheduler may not choose a node for the task's data yet. */
+  public static Optional<String> whyWaits(ClusterState state, VolumePins pins, Task task) {
+    return pins.withoutNode(pins.ties(task)).stream()
+        .findFirst()
+        .filter(any -> !task.dataHint().isNew() && !nodesOf(state).isEmpty())
+        .map(data -> task.dataHint().obstacle().orElse(UNDER_WAY + data.shown()));
+  }
+
+  public static DataGroup groupOf(ClusterState state, VolumePins pins, Task task) {
+    return pins.claims().groupOf(new TaskData(state, task).service(), pins.ties(task));
+  }
+
+  public static DataQuery queryFor(List<LocalData> data) {
+    return new DataQuery(
+        data.stream().filter(one -> !one.isBind()).map(LocalData::source).distinct().toList(),
+        data.stream().flatMap(one -> one.path().stream()).distinct().toList(),
+        List.of(),
+        List.of());
+  }
+
+  /** Whether the answers to the query say anything of this data. */
+  public static boolean covers(DataQuery query, LocalData data) {
+    return data.path()
+        .map(query.paths()::contains)
+        .orElseGet(
+            () ->
+                !LocalData.isKeyOfPath(data.key())
+                    && query.volumes().stream().anyMatch(data.source()::startsWith));
+  }
+
+  /** Empty if it would write nothing. */
+  public Optional<Command<?>> conclusion(ClusterState now, Inventory inventory) {
+    Draft trial = new Draft(now);
+    conclude(trial, Instant.EPOCH, inventory);
+    Command<Boolean> command =
+        (draft, context) -> {
+          conclude(draft, context.wallClock(), inventory);
+          return Verdict.accepted(true);
+        };
+    return trial.isUnchanged() ? Optional.empty() : Optional.of(command);
+  }
+
+  private void conclude(Draft draft, Instant now, Inventory inventory) {
+    ClusterState state = draft.state();
+    if (tasks.isEmpty()) {
+      // A pin that has changed since the question may be newer than the answer.
+      if (nodes.stream().allMatch(node -> state.nodes().get(node.id()).equals(Optional.of(node)))) {
+        new UnusedPins(state).release(draft, now, query, inventory);
+      }
+      return;
+    }
+    VolumePins pins = VolumePins.of(state);
+    Function<DataGroup, Location> locator = Locator.over(state, pins, inventory);
+    for (Task task : tasks.stream().flatMap(id -> state.tasks().get(id).stream()).toList()) {
+      DataGroup group = groupOf(state, pins, task);
+      if (whyWaits(state, pins, task).isPresent()
+          && pins.withoutNode(group.data()).stream().allMatch(data -> covers(query, data))) {
+        Location location = locator.apply(group);
+        location.store(draft, now, pins);
+        draft.put(
+            task.withDataHint(
+                task.dataHint().withSearched(true).withObstacle(location.obstacle())));
+      }
+    }
+  }
+
+  /** For a forecast, which asks nobody: the nodes that answer have nothing. */
+  public static Decider assumed(Predicate<NodeId> answers) {
+    return (draft, context) ->
+        ofWaiting(draft.state())
+            .ifPresent(search -> search.assume(draft, context.wallClock(), answers));
+  }
+
+  private void assume(Draft draft, Instant now, Predicate<NodeId> answers) {
+    List<TaskId> fresh =
+        tasks.stream()
+            .filter(id -> !draft.state().tasks().get(id).orElseThrow().dataHint().searched())
+            .toList();
+    if (fresh.isEmpty()) {
+      return;
+    }
+    List<DataReport.HostPath> missing =
+        query.paths().stream()
+            .map(path -> new DataReport.HostPath(path, DataReport.Content.MISSING, "", "", false))
+            .toList();
+    DataReport nothing = new DataReport("", List.of(), missing, List.of(), Map.of());
+    Map<NodeId, DataReport> reports =
+        nodes.stream()
+            .map(Node::id)
+            .filter(answers)
+            .collect(Collectors.toMap(id -> id, id -> nothing));
+    new DataSearch(nodes, query, fresh).conclude(draft, now, new Inventory(reports, Map.of()));
+  }
+}

@@ -1,0 +1,27 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The nodes' answers to one query. Each node that was asked is in one of the maps.
+ *
+ * @param silent why a node gave no answer, as it follows the node's name: {@code is Down}
+ */
+public record Inventory(Map<NodeId, DataReport> reports, Map<NodeId, String> silent) {
+  public static final Inventory NONE = new Inventory(Map.of(), Map.of());
+
+  public Inventory {
+    reports = Collections.unmodifiableMap(new TreeMap<>(reports));
+    silent = Collections.unmodifiableMap(new TreeMap<>(silent));
+  }
+
+  /** Of a node without a report, such as {@code host2 is Down}. */
+  public String whySilent(Node node) {
+    return node.displayName() + " " + silent.getOrDefault(node.id(), "does not answer");
+  }
+}

@@ -1,0 +1,201 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.dispatch.Brief;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalData;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Finds the {@link Location} of one group of data. */
+public final class Locator {
+  private final ClusterState state;
+  private final VolumePins pins;
+  private final DataGroup group;
+  private final Set<NodeId> allowed;
+  private final List<Sightings> sought;
+
+  private Locator(ClusterState state, VolumePins pins, Inventory inventory, DataGroup group) {
+    this.state = state;
+    this.pins = pins;
+    this.group = group;
+    allowed =
+        state.nodes().stream().filter(group.allowed()).map(Node::id).collect(Collectors.toSet());
+    sought =
+        pins.withoutNode(group.data()).stream()
+            .map(data -> Sightings.of(state, inventory, data, node -> allowed.contains(node.id())))
+            .toList();
+  }
+
+  /** Many tasks have the same group, which is judged once. */
+  public static Function<DataGroup, Location> over(
+      ClusterState state, VolumePins pins, Inventory inventory) {
+    Map<List<?>, Location> known = new HashMap<>();
+    return group -> {
+      Set<String> keys =
+          pins.withoutNode(group.data()).stream().map(LocalData::key).collect(Collectors.toSet());
+      return keys.isEmpty()
+          ? new Location.Nowhere()
+          : known.computeIfAbsent(
+              List.of(keys, group.services().stream().map(Service::id).toList()),
+              any -> new Locator(state, pins, inventory, group).locate());
+    };
+  }
+
+  private Location locate() {
+    return apart().or(this::copies).or(this::silence).orElseGet(this::node);
+  }
+
+  private Optional<Location> apart() {
+    return Optional.of(group.services())
+        .filter(all -> DataGroup.areKeptApart(state, all.stream().map(Service::spec).toList()))
+        .map(
+            all ->
+                new Location.Undecided(
+                    "%s share %s, and no node meets the placement constraints of all. Change them"
+                        .formatted(
+                            Words.names(all.stream().map(Service::name).toList()),
+                            sought.get(0).data().shown()),
+                    false));
+  }
+
+  /** The constraints choose among copies, but never hide the only one. */
+  private List<NodeId> candidates(Sightings seen) {
+    boolean narrows = isWithinPlacement(seen);
+    return seen.filled().keySet().stream()
+        .filter(node -> !narrows || allowed.contains(node))
+        .toList();
+  }
+
+  private boolean isWithinPlacement(Sightings seen) {
+    return !Collections.disjoint(allowed, seen.filled().keySet());
+  }
+
+  private Optional<Location> copies() {
+    List<Sightings> several =
+        sought.stream().filter(seen -> seen.copiesOn(candidates(seen)) > 1).toList();
+    return several.stream()
+        .findFirst()
+        .map(
+            first ->
+                undecided(
+                    names(state, candidates(first))
+                        + " each have "
+                        + first.data().shown()
+                        + ". Name the node whose copy counts",
+                    several,
+                    false));
+  }
+
+  private Optional<Location> silence() {
+    List<Sightings> open = sought.stream().filter(seen -> !silent(seen).isEmpty()).toList();
+    return open.stream()
+        .findFirst()
+        .map(
+            first ->
+                undecided(
+                    "%s may be on a node that cannot tell (%s)%s. It goes on when that node answers, or when you name the node for the data, which for new data may be any"
+                        .formatted(
+                            first.data().shown(),
+                            Words.names(silent(first)),
+                            first.filled().isEmpty()
+                                ? ""
+                                : "; a copy is on " + names(state, first.filled().keySet())),
+                    open,
+                    true));
+  }
+
+  private List<String> silent(Sightings seen) {
+    return seen.silent().entrySet().stream()
+        .filter(node -> allowed.contains(node.getKey()) || !isWithinPlacement(seen))
+        .map(Map.Entry::getValue)
+        .sorted()
+        .toList();
+  }
+
+  private Location node() {
+    Optional<LocalData> held =
+        group.data().stream().filter(data -> pins.holder(data).isPresent()).findFirst();
+    List<Node> nodes =
+        new ArrayList<>(
+            held.flatMap(pins::holder).map(List::of).orElseGet(() -> DataSearch.nodesOf(state)));
+    List<Sightings> existing = sought.stream().filter(seen -> !seen.filled().isEmpty()).toList();
+    for (Sightings seen : existing) {
+      List<NodeId> candidates = candidates(seen);
+      String where = seen.data().shown() + " is on " + names(state, candidates);
+      String other = VolumePins.has(nodes.get(0), held.orElse(existing.get(0).data()));
+      nodes.removeIf(node -> !candidates.contains(node.id()));
+      if (nodes.isEmpty()) {
+        return undecided(
+            where
+                + ", but "
+                + other
+                + ", and they are mounted together. Copy them to one node, and name it",
+            sought,
+            false);
+      }
+      // While no node meets the constraints, the one with the data may still get its label.
+      if (!isWithinPlacement(seen) && !allowed.isEmpty()) {
+        return undecided(
+            where
+                + ", which the placement constraints exclude. Change them, or copy the data and name its new node",
+            List.of(seen),
+            false);
+      }
+    }
+    if (existing.isEmpty() && held.isEmpty()) {
+      // An empty directory or volume may have been prepared, with its owner or its options.
+      nodes.removeIf(
+          node -> !allowed.contains(node.id()) || NodeStanding.losesTasks(state, node.id()));
+      if (nodes.stream().map(this::dataOn).distinct().count() <= 1) {
+        return new Location.Nowhere();
+      }
+    }
+    Node best =
+        Collections.max(
+            nodes,
+            Comparator.<Node, Boolean>comparing(node -> !NodeStanding.losesTasks(state, node.id()))
+                .thenComparing(node -> dataOn(node).size()));
+    return dataOn(best).isEmpty()
+        ? new Location.Nowhere()
+        : pins.refusal(dataOn(best), best)
+            .<Location>map(full -> new Location.Undecided(full, false))
+            .orElse(new Location.Found(best, dataOn(best)));
+  }
+
+  private List<LocalData> dataOn(Node node) {
+    return sought.stream().filter(seen -> seen.isOn(node.id())).map(Sightings::data).toList();
+  }
+
+  private static Location undecided(String why, List<Sightings> about, boolean mayPass) {
+    return new Location.Undecided(
+        Brief.text(
+            why + ": \"" + NodePins.command(about.stream().map(Sightings::data).toList()) + "\""),
+        mayPass);
+  }
+
+  public static String names(ClusterState state, Collection<NodeId> nodes) {
+    return Words.names(
+        nodes.stream()
+            .flatMap(id -> state.nodes().get(id).stream())
+            .map(Node::displayName)
+            .sorted()
+            .toList());
+  }
+}

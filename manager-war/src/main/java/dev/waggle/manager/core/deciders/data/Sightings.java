@@ -1,0 +1,125 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.LocalData;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * What the nodes have said of one volume or path.
+ *
+ * @param filled the nodes that have it with content, and for each a text that is equal for those
+ *     that see the same copy
+ * @param empty those that have it without content
+ * @param silent why nothing is known of a node, with its name
+ * @param shared whether it is no node's own: all see the same storage, or it is a socket or device
+ * @param isNowhere whether every node has said that it lacks it
+ */
+public record Sightings(
+    LocalData data,
+    Map<NodeId, String> filled,
+    Set<NodeId> empty,
+    Map<NodeId, String> silent,
+    boolean shared,
+    boolean isNowhere) {
+  private static final String NETWORK = "network";
+
+  /**
+   * @param counts the nodes that must see the same storage for it to be shared
+   */
+  public static Sightings of(
+      ClusterState state, Inventory inventory, LocalData data, Predicate<Node> counts) {
+    Map<NodeId, String> filled = new TreeMap<>();
+    Set<NodeId> empty = new TreeSet<>();
+    Map<NodeId, String> silent = new TreeMap<>();
+    Map<NodeId, HostPath> counted = new HashMap<>();
+    for (Node node : DataSearch.nodesOf(state)) {
+      DataReport report = inventory.reports().get(node.id());
+      if (report == null) {
+        silent.put(node.id(), inventory.whySilent(node));
+        continue;
+      }
+      HostPath seen = in(report, data);
+      switch (seen.content()) {
+        case FILLED -> filled.put(node.id(), seen.network() ? NETWORK : seen.identity());
+        case EMPTY -> empty.add(node.id());
+        case UNKNOWN -> silent.put(node.id(), node.displayName() + " cannot read it");
+        case MISSING, SPECIAL -> {}
+      }
+      if (counts.test(node)
+          && (seen.content() != Content.MISSING || !NodeStanding.losesTasks(state, node.id()))
+          && seen.content() != Content.UNKNOWN) {
+        counted.put(node.id(), seen);
+      }
+    }
+    boolean shared = isShared(counted.values());
+    filled.replaceAll((node, copy) -> shared && counted.containsKey(node) ? NETWORK : copy);
+    boolean nowhere =
+        filled.isEmpty()
+            && empty.isEmpty()
+            && silent.isEmpty()
+            && counted.values().stream().allMatch(one -> one.content() == Content.MISSING);
+    return new Sightings(data, filled, empty, silent, shared, nowhere);
+  }
+
+  public static Sightings of(ClusterState state, Inventory inventory, LocalData data) {
+    return of(state, inventory, data, any -> true);
+  }
+
+  /** A volume counts as a path in its engine's storage. */
+  public static HostPath in(DataReport report, LocalData data) {
+    if (data.path().isPresent()) {
+      return report.paths().stream()
+          .filter(one -> one.path().equals(data.path().get()))
+          .findFirst()
+          .orElse(new HostPath("", Content.UNKNOWN, "", "", false));
+    }
+    if (report.remoteVolumes().contains(data.source())) {
+      return new HostPath("", Content.FILLED, "", "", true);
+    }
+    Optional<DataReport.VolumeCopy> copy =
+        report.volumes().stream().filter(one -> one.name().equals(data.source())).findFirst();
+    Content content =
+        copy.map(one -> one.empty() ? Content.EMPTY : Content.FILLED).orElse(Content.MISSING);
+    return new HostPath("", content, "", report.storage(), false);
+  }
+
+  /** One of the nodes may be the server of a network file system. */
+  private static boolean isShared(Collection<HostPath> seen) {
+    return (seen.stream().anyMatch(one -> one.content() == Content.SPECIAL)
+            && seen.stream().noneMatch(one -> one.content() == Content.FILLED))
+        || ((seen.size() > 1 || seen.stream().anyMatch(HostPath::network))
+            && seen.stream().map(one -> one.content() + one.anchor()).distinct().count() == 1
+            && seen.stream()
+                    .filter(one -> !one.network())
+                    .map(HostPath::identity)
+                    .distinct()
+                    .count()
+                <= 1);
+  }
+
+  /** How many different copies with content these nodes have. */
+  public long copiesOn(Collection<NodeId> nodes) {
+    return nodes.stream().filter(filled::containsKey).map(filled::get).distinct().count();
+  }
+
+  public long copies() {
+    return copiesOn(filled.keySet());
+  }
+
+  public boolean isOn(NodeId node) {
+    return filled.containsKey(node) || empty.contains(node);
+  }
+}

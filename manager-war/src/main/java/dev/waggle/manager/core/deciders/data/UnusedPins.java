@@ -1,0 +1,85 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The pins that no service needs. Such a pin goes when its node says that the data is gone. */
+public final class UnusedPins {
+  private final ClusterState state;
+  private final Set<String> mounted = new HashSet<>();
+
+  public UnusedPins(ClusterState state) {
+    this.state = state;
+    for (Service service : state.services()) {
+      if (!TaskData.ignoresPins(service.policies())) {
+        DataClaims.mounted(service.spec()).forEach(data -> mounted.add(data.key()));
+      }
+    }
+  }
+
+  public List<LocalData> of(Node node) {
+    List<String> keys = new ArrayList<>(Labels.pins(node.spec()));
+    keys.removeIf(key -> mounted.contains(key) || isKept(key));
+    if (!keys.isEmpty()) {
+      state.tasksOn(node.id()).stream()
+          .filter(task -> !task.state().isTerminal())
+          .flatMap(task -> new TaskData(state, task).mounted().stream())
+          .forEach(data -> keys.remove(data.key()));
+    }
+    return keys.stream().map(key -> NodePins.data(node, key)).toList();
+  }
+
+  /** Only a running task shows that its slot has no use for an anonymous volume any more. */
+  private boolean isKept(String key) {
+    return AnonymousVolumes.serviceOf(key)
+        .flatMap(state::serviceNamed)
+        .filter(
+            service ->
+                state.tasksOf(service.id()).stream()
+                    .noneMatch(
+                        task ->
+                            task.state() == TaskState.RUNNING
+                                && key.startsWith(
+                                    AnonymousVolumes.prefix(service.name(), task.slot()))))
+        .isPresent();
+  }
+
+  /** Removes those whose data the query has asked for in vain. */
+  public void release(Draft draft, Instant now, DataQuery query, Inventory inventory) {
+    inventory
+        .reports()
+        .forEach(
+            (id, report) -> {
+              for (LocalData data : state.nodes().get(id).map(this::of).orElse(List.of())) {
+                if (DataSearch.covers(query, data)) {
+                  NodePins.change(draft, now, id, node -> checked(node, data, report));
+                }
+              }
+            });
+  }
+
+  private static Node checked(Node node, LocalData data, DataReport report) {
+    return switch (Sightings.in(report, data).content()) {
+      case MISSING ->
+          NodePins.note(node, data.key()).manual() ? node : NodePins.without(node, data.key());
+      case FILLED -> NodePins.withWritten(node, data);
+      case EMPTY, SPECIAL, UNKNOWN -> node;
+    };
+  }
+}

@@ -1,0 +1,100 @@
+package dev.waggle.manager.core.deciders.network;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.PredefinedNetworks;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.net.OverlayPools;
+import dev.waggle.model.net.Subnet;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.spec.network.NetworkSpec;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Stores a new network, for a client or for the allocator that extends ingress. */
+public final class NewNetworks {
+  /** Limits users' networks in one swarm: a gate holds their list in memory to merge it. */
+  public static final int MOST = 1_000;
+
+  private NewNetworks() {}
+
+  /** Stores a network whose name is free. */
+  public static Verdict<NetworkId> add(Draft draft, NetworkSpec spec, DecisionContext context) {
+    List<Network> others = draft.state().networks().stream().toList();
+    Optional<Rejection> refusal =
+        subnetTaken(others, spec)
+            .or(
+                () ->
+                    PoolSpecs.ipv6Holder(draft.state(), spec)
+                        .filter(any -> !NetworkSpecs.hasHostDriver(spec))
+                        .map(NewNetworks::overlap))
+            .or(() -> vxlanIdTaken(others, spec))
+            .or(() -> full(others));
+    if (refusal.isEmpty() && NetworkSpecs.needsPools(spec)) {
+      refusal = Features.require(draft, context, Feature.NETWORK_POOLS);
+    }
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    NetworkId id = new NetworkId(context.freshId());
+    Instant now = context.wallClock();
+    draft.put(new Network(id, Version.NONE, now, now, spec, Optional.empty(), Optional.empty()));
+    return Verdict.accepted(id);
+  }
+
+  /** A network of the same round is not allocated yet, so what its spec asks for counts. */
+  private static Optional<Rejection> subnetTaken(List<Network> others, NetworkSpec spec) {
+    Optional<Subnet> asked = NetworkSpecs.claimed(spec);
+    String span =
+        OverlayPools.of(spec.ipamOptions()).ipv4().size() > 1
+            ? ", and these subnets take all of %s: choose neighbours"
+                .formatted(asked.map(Subnet::toString).orElse(""))
+            : "";
+    for (Network other : others) {
+      Optional<Subnet> held =
+          NetworkSpecs.subnet(other.ipamOptions()).or(() -> NetworkSpecs.claimed(other.spec()));
+      if (asked.isPresent() && held.isPresent() && held.get().overlaps(asked.get())) {
+        return Optional.of(overlap("network " + other.name() + " has " + held.get() + span));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Rejection overlap(String holder) {
+    return new Rejection.ByEngine(
+        Rejection.EngineKind.FORBIDDEN,
+        "Pool overlaps with other one on this address space: " + holder);
+  }
+
+  private static Optional<Rejection> vxlanIdTaken(List<Network> others, NetworkSpec spec) {
+    Optional<String> asked = NetworkSpecs.vxlanId(spec.driverConfiguration());
+    for (Network other : others) {
+      if (asked.isPresent()
+          && asked.equals(
+              NetworkSpecs.vxlanId(other.driverState().or(other.spec()::driverConfiguration)))) {
+        return Optional.of(
+            new Rejection.ByEngine(
+                Rejection.EngineKind.CONFLICT,
+                "vxlan id " + asked.get() + " is in use by network " + other.name()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Rejection> full(List<Network> others) {
+    return others.stream().filter(other -> !PredefinedNetworks.isPredefined(other)).count() < MOST
+        ? Optional.empty()
+        : Optional.of(
+            new Rejection.ByStore(
+                Rejection.StoreCode.RESOURCE_EXHAUSTED,
+                "a swarm has at most "
+                    + MOST
+                    + " networks: remove unused ones with docker network prune"));
+  }
+}

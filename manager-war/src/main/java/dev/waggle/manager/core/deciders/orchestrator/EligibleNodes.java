@@ -1,0 +1,69 @@
+package dev.waggle.manager.core.deciders.orchestrator;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.constraint.Constraint;
+import dev.waggle.model.constraint.ConstraintMatcher;
+import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.spec.Availability;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The nodes on which a global service belongs. Only its constraints and what operators say of a
+ * node count here; whether the node has room is the scheduler's to find, while the task waits.
+ */
+final class EligibleNodes {
+  private final ClusterState state;
+  private final List<Constraint> constraints;
+  private final Optional<RunOptions> run;
+
+  /** What a node is to the service. */
+  enum Eligibility {
+    /** Has a task. */
+    OPEN,
+    /** Keeps the task that it has and gets no other: the node is paused. */
+    CLOSED,
+    /** The same until the service changes: the paused node does not meet the constraints. */
+    MISFIT,
+    /** Has none: the node is drained or Down, or does not meet the constraints. */
+    UNFIT,
+    /** Was removed. */
+    GONE
+  }
+
+  private EligibleNodes(
+      ClusterState state, List<Constraint> constraints, Optional<RunOptions> run) {
+    this.state = state;
+    this.constraints = constraints;
+    this.run = run;
+  }
+
+  static EligibleNodes of(ClusterState state, Service service) {
+    Service inForce = TaskFactory.inForce(service);
+    List<String> sent =
+        inForce.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
+    return new EligibleNodes(
+        state, ConstraintParser.parseAll(sent).orElse(List.of()), inForce.policies().run());
+  }
+
+  Eligibility at(NodeId id) {
+    Optional<Node> node = state.nodes().get(id);
+    if (node.isEmpty()) {
+      return Eligibility.GONE;
+    }
+    if (NodeStanding.losesTasks(state, id)) {
+      return Eligibility.UNFIT;
+    }
+    boolean fits =
+        ConstraintMatcher.matches(node.get(), constraints)
+            && run.map(options -> options.areAllowedBy(node.get().spec())).orElse(true);
+    return node.get().spec().availabilityOrDefault() == Availability.PAUSE
+        ? fits ? Eligibility.CLOSED : Eligibility.MISFIT
+        : fits ? Eligibility.OPEN : Eligibility.UNFIT;
+  }
+}

@@ -1,0 +1,150 @@
+package dev.waggle.manager.core.deciders.orchestrator;
+
+import dev.waggle.manager.core.deciders.orchestrator.EligibleNodes.Eligibility;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+
+/**
+ * Which tasks global services and global jobs should have: one on every node that meets the
+ * constraints and is neither drained nor Down, in a job one that completes in each iteration. A
+ * paused node keeps the task that it has and gets no other. Checks services and nodes that changed.
+ */
+public final class GlobalOrchestrator implements Decider {
+  private final RestartRule rule = new RestartRule();
+  private final Replacement replacement = new Replacement(rule, new TaskFactory());
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    SortedSet<ServiceId> changed = draft.dirtyServices();
+    SortedSet<NodeId> nodes = draft.changedNodes();
+    for (ServiceId id : changed) {
+      global(draft.state(), id).ifPresent(service -> reconcile(draft, context, service));
+    }
+    if (!nodes.isEmpty()) {
+      List<Service> others =
+          draft.state().services().stream()
+              .filter(service -> Place.isOnNodes(service) && !changed.contains(service.id()))
+              .toList();
+      if (!others.isEmpty()) {
+        nodes.forEach(node -> reconcile(draft, context, others, node));
+      }
+    }
+  }
+
+  private static Optional<Service> global(ClusterState state, ServiceId id) {
+    return state.services().get(id).filter(Place::isOnNodes);
+  }
+
+  /** Gives one global service a task on the nodes where it belongs. */
+  public void reconcile(Draft draft, DecisionContext context, Service service) {
+    ClusterState state = draft.state();
+    EligibleNodes eligible = EligibleNodes.of(state, service);
+    Map<Place, List<Task>> places = DirtyPlaces.of(draft, service);
+    if (draft.isWhollyDirty(service.id())) {
+      state.nodes().keys().forEach(node -> places.putIfAbsent(Place.onNode(node), List.of()));
+    } else {
+      draft
+          .changedNodes()
+          .forEach(
+              node ->
+                  places.computeIfAbsent(
+                      Place.onNode(node), place -> place.tasks(state, service.id())));
+    }
+    places.forEach(
+        (place, tasks) ->
+            keep(draft, context, service, eligible, place, NodePlace.of(service, tasks)));
+  }
+
+  private void reconcile(
+      Draft draft, DecisionContext context, List<Service> services, NodeId node) {
+    ClusterState state = draft.state();
+    Map<ServiceId, List<Task>> there = new TreeMap<>();
+    for (Task task : state.tasksOn(node)) {
+      task.serviceId().ifPresent(id -> there.computeIfAbsent(id, s -> new ArrayList<>()).add(task));
+    }
+    for (Service service : services) {
+      List<Task> tasks = there.getOrDefault(service.id(), List.of());
+      keep(
+          draft,
+          context,
+          service,
+          EligibleNodes.of(state, service),
+          Place.onNode(node),
+          NodePlace.of(service, tasks));
+    }
+  }
+
+  private void keep(
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      EligibleNodes eligible,
+      Place place,
+      NodePlace there) {
+    if (service.cron().isPresent()) {
+      there.bygone().forEach(task -> ReplicatedJobOrchestrator.callOffBygone(draft, context, task));
+    } else {
+      give(draft, context, there.bygone(), TaskState.REMOVE);
+    }
+    if (there.attempts().stream().anyMatch(DesiredState::isReached)) {
+      give(draft, context, unfinished(there), TaskState.SHUTDOWN);
+    }
+    Eligibility here = place.node().map(eligible::at).orElse(Eligibility.GONE);
+    if (here == Eligibility.MISFIT) {
+      here = draft.changes(service) ? Eligibility.UNFIT : Eligibility.CLOSED;
+    }
+    switch (here) {
+      case GONE -> give(draft, context, there.all(), TaskState.REMOVE);
+      case UNFIT -> give(draft, context, unfinished(there), TaskState.SHUTDOWN);
+      case CLOSED, MISFIT -> give(draft, context, failed(there), TaskState.SHUTDOWN);
+      case OPEN -> keepUp(draft, context, service, place, there.asIn(draft.state()));
+    }
+  }
+
+  private static void give(
+      Draft draft, DecisionContext context, Collection<Task> tasks, TaskState desired) {
+    tasks.forEach(task -> draft.put(Stamps.desired(task, desired, context)));
+  }
+
+  private static List<Task> unfinished(NodePlace there) {
+    return there.wanted().stream().filter(task -> !DesiredState.isReached(task)).toList();
+  }
+
+  private static List<Task> failed(NodePlace there) {
+    return unfinished(there).stream().filter(task -> task.state().isTerminal()).toList();
+  }
+
+  private void keepUp(
+      Draft draft, DecisionContext context, Service service, Place place, NodePlace there) {
+    ClusterState state = draft.state();
+    long now = context.clusterMillis();
+    if (there.present(state, service, rule, now).isEmpty()) {
+      replacement.fill(draft, context, service, place, there.all());
+      return;
+    }
+    for (Task task : there.wanted()) {
+      if (replacement.isDue(state, task, now)) {
+        replacement.replace(draft, context, service, task, there.all(), there.history());
+      }
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.waggle.manager.core.deciders.orchestrator;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.service.ServiceMode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * How far the present run of a job is, by the orchestrators' own rules.
+ *
+ * @param isOver no task is under way, and none will follow
+ * @param failed the last task of a slot that has failed for good
+ */
+public record JobProgress(boolean isOver, long completed, Optional<Task> failed) {
+  private static final RestartRule RULE = new RestartRule();
+
+  public static JobProgress of(ClusterState state, Service job, long nowMillis) {
+    List<Task> tasks =
+        state.tasksOf(job.id()).stream()
+            .filter(task -> DesiredState.isOfThisRun(job, task))
+            .toList();
+    Map<Place, List<Task>> places = Place.group(job, tasks);
+    List<Task> unfinished =
+        places.values().stream()
+            .filter(attempts -> attempts.stream().noneMatch(DesiredState::isReached))
+            .map(attempts -> SlotView.oldestFirst(attempts).get(attempts.size() - 1))
+            .toList();
+    Stream<Place> toFill =
+        job.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob mode
+            ? JobSlots.of(state, tasks, RULE, nowMillis).next(mode).stream().map(Place::inSlot)
+            : openNodes(state, job).stream()
+                .map(Place::onNode)
+                .filter(
+                    place ->
+                        NodePlace.of(job, places.getOrDefault(place, List.of()))
+                            .present(state, job, RULE, nowMillis)
+                            .isEmpty());
+    boolean isOver =
+        unfinished.stream().noneMatch(DesiredState::isWanted)
+            && toFill.noneMatch(place -> mayGetTask(job, place));
+    // A node that was drained or lost leaves a global run, and does not fail it.
+    return new JobProgress(
+        isOver,
+        places.size() - unfinished.size(),
+        unfinished.stream()
+            .filter(task -> isOver && (!Place.isOnNodes(job) || RestartRule.hasEndedByItself(task)))
+            .findFirst());
+  }
+
+  /** Whether fewer tasks have completed than the job asks for; a global one asks for one. */
+  public boolean isShort(Service job) {
+    return completed < (Place.isOnNodes(job) ? 1 : job.spec().modeOrDefault().wantedTasks());
+  }
+
+  /** The nodes on which a global job would run now. */
+  public static List<NodeId> openNodes(ClusterState state, Service job) {
+    EligibleNodes eligible = EligibleNodes.of(state, job);
+    return state
+        .nodes()
+        .keys()
+        .filter(node -> eligible.at(node) == EligibleNodes.Eligibility.OPEN)
+        .toList();
+  }
+
+  /** A job with a schedule gets tasks only while a run is open, on the nodes of that run. */
+  static boolean mayGetTask(Service service, Place place) {
+    return !service.isRunClosed()
+        && service
+            .cron()
+            .map(
+                cron ->
+                    cron.run()
+                        .filter(
+                            run ->
+                                !run.restored()
+                                    && place.node().map(run.nodes()::contains).orElse(true))
+                        .isPresent())
+            .orElse(true);
+  }
+}

@@ -1,0 +1,97 @@
+package dev.waggle.manager.core.deciders.orchestrator;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ServiceTasks;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * Which tasks a replicated service should have. Tasks first: those that ended or must leave their
+ * node are replaced. Then services: missing slots are filled, surplus ones given up, and the tasks
+ * of services that are gone, whatever their mode, are removed. Looks only at what changed since the
+ * last round.
+ */
+public final class ReplicatedOrchestrator implements Decider {
+  /** While reports queue up, new tasks must cause fewer of them than a round takes. */
+  static final int FEW_AT_ONCE = 50;
+
+  private final RestartRule rule = new RestartRule();
+  private final Replacement replacement = new Replacement(rule, new TaskFactory());
+  private final DueTasks due = new DueTasks(replacement, service -> service.spec().isReplicated());
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    due.replaceIn(draft, context);
+    for (ServiceId id : draft.dirtyServices()) {
+      Optional<Service> service = draft.state().services().get(id);
+      if (service.isEmpty()) {
+        remove(draft, context, DirtyPlaces.tasks(draft, id));
+      } else if (service.get().spec().isReplicated() && !isStillFull(draft, service.get())) {
+        reconcile(draft, context, service.get());
+      }
+    }
+  }
+
+  /** Spares reading the history of the slots that were scaled away. */
+  private static boolean isStillFull(Draft draft, Service service) {
+    ServiceTasks slots = draft.state().slotsOf(service.id());
+    return !draft.isWhollyDirty(service.id())
+        && slots.occupiedSlots() == service.spec().replicas()
+        && draft.dirtyTasks(service.id()).stream().allMatch(task -> slots.isOccupied(task.slot()));
+  }
+
+  /** Gives one replicated service the slots that its spec asks for. */
+  public void reconcile(Draft draft, DecisionContext context, Service service) {
+    ServiceSlots slots = ServiceSlots.of(draft.state(), service, rule, context.clusterMillis());
+    long missing = service.spec().replicas() - slots.count();
+    Set<Long> refilled =
+        missing > 0 ? slots.freeNumbers(Math.min(missing, Replacement.MOST_AT_ONCE)) : Set.of();
+    refilled.stream()
+        .limit(draft.isHurried() ? FEW_AT_ONCE : refilled.size())
+        .forEach(
+            slot ->
+                replacement.fill(draft, context, service, Place.inSlot(slot), slots.tasksIn(slot)));
+    // The history of a slot that was scaled away stays, as in Docker, until the next change.
+    if (draft.changes(service)) {
+      slots
+          .dead()
+          .filter(slot -> !refilled.contains(slot))
+          .forEach(slot -> remove(draft, context, slots.tasksIn(slot)));
+    }
+    if (missing < 0) {
+      surplus(draft.state(), slots, service)
+          .forEach(slot -> remove(draft, context, slots.standingFor(slot)));
+    }
+  }
+
+  private static List<Long> surplus(ClusterState state, ServiceSlots slots, Service service) {
+    SortedMap<Long, List<Task>> present = slots.present();
+    // Scaling up fills the lowest slots, so those with data of their own must stay the lowest.
+    boolean ownData =
+        service.policies().pinned()
+            || (service.policies().volumes().isPresent()
+                && state.tasksOf(service.id()).stream()
+                    .anyMatch(task -> !new TaskData(state, task).kept().isEmpty()));
+    List<Long> order = ownData ? List.copyOf(present.keySet()) : ScaleDownOrder.of(present);
+    return order.subList(Math.toIntExact(service.spec().replicas()), order.size());
+  }
+
+  private static void remove(Draft draft, DecisionContext context, Collection<Task> tasks) {
+    tasks.forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
+  }
+}

@@ -1,0 +1,90 @@
+package dev.waggle.manager.core.deciders.orchestrator;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ServiceTasks;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The slots of a replicated service: present ones, each with the tasks that stand for it, and dead
+ * ones. A slot whose newest task ended and may not be restarted stays present until the spec
+ * changes; one that was scaled away (desired REMOVE) is dead, whatever its policy.
+ *
+ * @param held the present slots without a wanted task, each with its newest one
+ */
+record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held) {
+  /** Reads only the tasks of slots that have no wanted one. */
+  static ServiceSlots of(ClusterState state, Service service, RestartRule rule, long nowMillis) {
+    Map<Long, Task> held = new HashMap<>();
+    for (long number : state.slotsOf(service.id()).vacantSlots()) {
+      SlotView slot = new SlotView(number, state.tasksIn(service.id(), number));
+      if (isHeld(state, service, slot, rule, nowMillis)) {
+        held.put(number, slot.newest());
+      }
+    }
+    return new ServiceSlots(state, service.id(), held);
+  }
+
+  /** How many slots are present. */
+  int count() {
+    return state.slotsOf(service).occupiedSlots() + held.size();
+  }
+
+  /** The tasks that stand for each present slot; never none. Reads all tasks of the service. */
+  SortedMap<Long, List<Task>> present() {
+    SortedMap<Long, List<Task>> present = new TreeMap<>();
+    SlotView.slotsOf(state.tasksOf(service).stream().filter(DesiredState::isWanted).toList())
+        .forEach((number, slot) -> present.put(number, slot.attempts()));
+    held.forEach((number, newest) -> present.put(number, List.of(newest)));
+    return present;
+  }
+
+  /** The slots that have a history and are not present. */
+  Stream<Long> dead() {
+    return state.slotsOf(service).vacantSlots().stream().filter(slot -> !held.containsKey(slot));
+  }
+
+  /** The lowest numbers that no present slot has. */
+  SortedSet<Long> freeNumbers(long count) {
+    ServiceTasks slots = state.slotsOf(service);
+    return LongStream.iterate(slots.isDense() ? slots.occupiedSlots() + 1 : 1, slot -> slot + 1)
+        .filter(slot -> !slots.isOccupied(slot) && !held.containsKey(slot))
+        .limit(count)
+        .boxed()
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The tasks that stand for a present slot: the others in it are its history. */
+  List<Task> standingFor(long slot) {
+    Task newest = held.get(slot);
+    return newest == null
+        ? tasksIn(slot).stream().filter(DesiredState::isWanted).toList()
+        : List.of(newest);
+  }
+
+  /** All tasks of the slot, its history included, oldest first. */
+  List<Task> tasksIn(long slot) {
+    return SlotView.oldestFirst(state.tasksIn(service, slot));
+  }
+
+  private static boolean isHeld(
+      ClusterState state, Service service, SlotView slot, RestartRule rule, long nowMillis) {
+    return slot.newest().desiredState() != TaskState.REMOVE
+        && !NodePlace.isOwedRollback(service, slot.newest())
+        && !rule.mayRestart(state, slot.newest(), slot.attempts(), nowMillis);
+  }
+}

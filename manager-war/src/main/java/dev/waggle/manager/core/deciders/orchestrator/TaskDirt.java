@@ -1,0 +1,120 @@
+package dev.waggle.manager.core.deciders.orchestrator;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.schedule.FreeResources;
+import dev.waggle.manager.core.deciders.schedule.PlatformFilter;
+import dev.waggle.manager.core.deciders.schedule.RunFilter;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.constraint.ConstraintMatcher;
+import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.service.Placement;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.task.TaskState;
+import java.util.Optional;
+
+/** Whether a task no longer is what its service's spec asks for, so that it must be replaced. */
+public final class TaskDirt {
+  private TaskDirt() {}
+
+  /**
+   * Whether the task was made from another spec than the service has now. It is not if only the
+   * number of replicas, other labels than its run options, the way of updating or the spelling
+   * ({@link SpecEquivalence}) differ, or a placement that suits the node that the task is on.
+   */
+  public static boolean isDirty(ClusterState state, Service service, Task task) {
+    return task.bookkeeping().specVersion() != service.bookkeeping().specVersion()
+        && differs(state, service, task);
+  }
+
+  /**
+   * Whether the task is what the service's spec asks for, but perhaps for where it may be. One that
+   * is not is what an update has left because its successor failed.
+   */
+  static boolean isSameButForPlacement(ClusterState state, Service service, Task task) {
+    return task.bookkeeping().specVersion() == service.bookkeeping().specVersion()
+        || state
+            .specOf(task)
+            .filter(made -> sameButForPlacement(made, TaskFactory.retainedSpec(service)))
+            .isPresent();
+  }
+
+  /**
+   * Whether the task's node takes tasks, meets the constraints that the service has now, and could
+   * run its new task if nothing else ran there.
+   */
+  public static boolean mayFollowOnNode(ClusterState state, Service service, Task task) {
+    TaskSpec wanted = service.spec().taskTemplateOrEmpty();
+    return suits(state, task, wanted.placementOrDefault())
+        && task.nodeId()
+            .flatMap(state.nodes()::get)
+            .filter(node -> node.status().state() == NodeState.READY)
+            .filter(node -> node.spec().availabilityOrDefault() == Availability.ACTIVE)
+            .filter(node -> RunFilter.refusal(node, service.policies()).isEmpty())
+            .filter(node -> PlatformFilter.suits(node, wanted.placementOrDefault()))
+            .filter(
+                node -> FreeResources.of(node.description().resources()).has(wanted.reservations()))
+            .isPresent();
+  }
+
+  /** Whether both specs ask for the same containers, wherever those run. */
+  public static boolean isSameButForPlacement(Service one, Service other) {
+    return sameButForPlacement(TaskFactory.retainedSpec(one), TaskFactory.retainedSpec(other));
+  }
+
+  private static boolean sameButForPlacement(RetainedSpec made, RetainedSpec wanted) {
+    return sameBesideTemplate(made, wanted)
+        && SpecEquivalence.sameButForPlacement(made.taskTemplate(), wanted.taskTemplate());
+  }
+
+  private static boolean sameBesideTemplate(RetainedSpec made, RetainedSpec wanted) {
+    return SpecEquivalence.same(made.endpoint(), wanted.endpoint())
+        && made.policiesOrNone().run().equals(wanted.policiesOrNone().run());
+  }
+
+  private static boolean differs(ClusterState state, Service service, Task task) {
+    Optional<RetainedSpec> made = state.specOf(task);
+    if (made.isEmpty()) {
+      return true;
+    }
+    RetainedSpec wanted = TaskFactory.retainedSpec(service);
+    return !sameBesideTemplate(made.get(), wanted)
+        || !sameCredentials(task, made.get(), wanted)
+        || !sameTemplate(state, task, made.get().taskTemplate(), wanted.taskTemplate());
+  }
+
+  /** Credentials only matter for pulling the image, which a prepared task has behind it. */
+  private static boolean sameCredentials(Task task, RetainedSpec made, RetainedSpec wanted) {
+    boolean pulled =
+        !task.state().isBefore(TaskState.READY) && !task.state().isAfter(TaskState.RUNNING);
+    return pulled || made.registryAuth().equals(wanted.registryAuth());
+  }
+
+  private static boolean sameTemplate(
+      ClusterState state, Task task, TaskSpec made, TaskSpec wanted) {
+    Placement placement = wanted.placementOrDefault();
+    return SpecEquivalence.sameButForPlacement(made, wanted)
+        && (made.placementOrDefault().equals(placement) || mayStay(state, task, placement));
+  }
+
+  /** One that still waits for its node, or was evicted, is judged by the placement that it has. */
+  private static boolean mayStay(ClusterState state, Task task, Placement placement) {
+    return !task.state().isBefore(TaskState.ASSIGNED)
+        && !RestartRule.wasEvicted(task)
+        && suits(state, task, placement);
+  }
+
+  private static boolean suits(ClusterState state, Task task, Placement placement) {
+    Optional<Node> node = task.nodeId().flatMap((NodeId id) -> state.nodes().get(id));
+    return node.isPresent()
+        && ConstraintParser.parseAll(placement.constraintsOrEmpty())
+            .filter(constraints -> ConstraintMatcher.matches(node.get(), constraints))
+            .isPresent();
+  }
+}

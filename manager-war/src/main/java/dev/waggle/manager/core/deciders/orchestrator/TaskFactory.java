@@ -1,0 +1,132 @@
+package dev.waggle.manager.core.deciders.orchestrator;
+
+import dev.waggle.manager.core.deciders.allocate.Allocator;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.ObjectRef;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.TaskMove;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes tasks from the current spec of a service. */
+public final class TaskFactory {
+
+  /**
+   * A new task in the place with a fresh id, ready for the allocator; one of a job is of its
+   * present iteration. It gets its addresses in the same round, so it begins as PENDING. Not added
+   * to the draft; the spec that it refers to is.
+   */
+  Task create(
+      Draft draft, DecisionContext context, Service stored, Place place, TaskState desired) {
+    Service service = inForce(stored);
+    retain(draft, service);
+    return new Task(
+        new TaskId(context.freshId()),
+        Version.NONE,
+        context.wallClock(),
+        context.wallClock(),
+        Optional.empty(),
+        Map.of(),
+        Optional.empty(),
+        Optional.of(service.id()),
+        place.slot(),
+        place.node(),
+        TaskStatus.of(context.wallClock(), TaskState.PENDING, Allocator.ALLOCATED),
+        desired,
+        Optional.empty(),
+        Optional.empty(),
+        service.jobStatus().map(JobStatus::jobIteration),
+        Optional.empty(),
+        Task.Bookkeeping.of(service.bookkeeping().specVersion(), context.clusterMillis()));
+  }
+
+  /** The new task of a move, not added to the draft. It starts while the old one runs. */
+  public static Task beside(
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      Task old,
+      List<Task> slot,
+      boolean drain) {
+    TaskFactory factory = new TaskFactory();
+    Task next = factory.create(draft, context, service, Place.of(service, old), TaskState.RUNNING);
+    for (Task earlier : slot) {
+      next = factory.after(earlier, next);
+    }
+    return next.withBookkeeping(
+        next.bookkeeping().withMove(Optional.of(new TaskMove(old.id(), drain, true))));
+  }
+
+  /** The service as tasks are made of it: with the previous spec while a new one is held. */
+  public static Service inForce(Service service) {
+    return service.previousSpecServes() ? lastLetGo(service) : service;
+  }
+
+  /** The service with the last spec that was not held, if there was one. */
+  public static Service lastLetGo(Service service) {
+    if (service.hold().filter(hold -> hold.previous() != Hold.Previous.NONE).isEmpty()) {
+      return service;
+    }
+    Service.Bookkeeping kept = service.bookkeeping();
+    ServiceSpec previous = service.previousSpec().orElse(service.spec());
+    return service
+        .withSpec(previous)
+        .withBookkeeping(
+            kept.withSpecVersion(kept.previousSpecVersion())
+                .withRegistryAuth(kept.previousRegistryAuth()))
+        .withPolicyState(
+            policy -> policy.withPolicies(Labels.policies(previous)).withHold(Optional.empty()));
+  }
+
+  /** Attempts of a slot are told apart by age, also when two rounds fall into one millisecond. */
+  Task after(Task old, Task created) {
+    Task.Bookkeeping b = created.bookkeeping();
+    long createdAt = Math.max(b.createdAtMillis(), old.bookkeeping().createdAtMillis() + 1);
+    return created.withBookkeeping(Task.Bookkeeping.of(b.specVersion(), createdAt));
+  }
+
+  /** Keeps the current spec for the tasks that are made from it. */
+  private static void retain(Draft draft, Service service) {
+    RetainedSpec spec = retainedSpec(service);
+    if (draft.state().find(new ObjectRef(ObjectKind.RETAINED_SPEC, spec.key())).isEmpty()) {
+      draft.put(spec);
+    }
+  }
+
+  /** The current spec of the service in the form in which it is kept for its tasks. */
+  public static RetainedSpec retainedSpec(Service service) {
+    return new RetainedSpec(
+        service.id(),
+        service.bookkeeping().specVersion(),
+        service.name(),
+        service.spec().labelsOrEmpty(),
+        templateOf(service.spec()),
+        service.spec().endpointSpec(),
+        service.bookkeeping().registryAuth(),
+        Optional.of(service.policies()).filter(policies -> !policies.isEmpty()),
+        Version.NONE);
+  }
+
+  /** Networks once belonged to the service; where the task says none, they still do. */
+  private static TaskSpec templateOf(ServiceSpec spec) {
+    TaskSpec template = spec.taskTemplateOrEmpty();
+    return template.networksOrEmpty().isEmpty()
+        ? spec.networks().map(template::withNetworks).orElse(template)
+        : template;
+  }
+}

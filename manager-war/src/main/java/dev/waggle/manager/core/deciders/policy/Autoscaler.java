@@ -1,0 +1,193 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.usage.UsageBook;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.ScaleStep;
+import dev.waggle.model.policy.Autoscale;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.usage.UsageReport;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Sets the replicas of services by their use. A step writes nothing else of the spec: no previous
+ * spec, and no run of the updater.
+ */
+public final class Autoscaler implements Decider {
+  /** By then the figures show what a step has done. */
+  private static final long REST_MILLIS = 60_000;
+
+  private static final long WARN_MILLIS = 600_000;
+  private static final int SMALL_STEP = 4;
+  private static final int KEPT_STEPS = 10;
+
+  private final UsageBook usage;
+  private Map<ServiceId, NeedWatch> watches = Map.of();
+  private long nextMillis = Long.MAX_VALUE;
+
+  public Autoscaler(UsageBook usage) {
+    this.usage = usage;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    long now = context.clusterMillis();
+    if (draft.isAboutEverything()) {
+      watches = Map.of(); // another leader may have seen a higher need meanwhile
+    }
+    for (ServiceId id : draft.state().updatingServices()) {
+      draft
+          .state()
+          .servicesWithPolicies()
+          .get(id)
+          .ifPresent(service -> giveUpRoomless(draft, service, context));
+    }
+    if (!watches.isEmpty() && now < nextMillis) {
+      return;
+    }
+    Map<ServiceId, NeedWatch> earlier = watches;
+    watches = new HashMap<>();
+    for (Service service : draft.state().servicesWithPolicies()) {
+      Autoscale policy = service.policies().autoscale().orElse(null);
+      if (policy == null || service.spec().replicas() == 0) {
+        continue;
+      }
+      boolean paused = pause(draft.state(), service).isPresent();
+      NeedWatch watch =
+          Optional.ofNullable(earlier.get(service.id()))
+              .filter(known -> known.goesOn(policy, now) && (!paused || draft.changes(service)))
+              .orElseGet(() -> new NeedWatch(policy, now));
+      watches.put(service.id(), watch);
+      // The history would give a step in a client's round to that client.
+      if (!paused && !draft.changes(service)) {
+        scale(draft, service, policy, watch, context);
+      }
+    }
+    nextMillis = watches.isEmpty() ? Long.MAX_VALUE : now + UsageReport.PERIOD.toMillis();
+  }
+
+  @Override
+  public long nextMillis() {
+    return nextMillis;
+  }
+
+  /** Why the service takes no step now. */
+  public static Optional<String> pause(ClusterState state, Service service) {
+    if (service.spec().replicas() == 0) {
+      return Optional.of("it is scaled to 0");
+    }
+    if (isHalfUpdated(state, service)) {
+      return Optional.of("its update is paused");
+    }
+    return service
+        .hold()
+        .map(any -> "it waits for its dependencies")
+        .or(() -> service.bookkeeping().updateRun().map(any -> "it is being updated"));
+  }
+
+  /** An update stays paused for ever, also if its last task came up at the second attempt. */
+  public static boolean isHalfUpdated(ClusterState state, Service service) {
+    return UpdateFailure.hasPaused(service)
+        && state.tasksOf(service.id()).stream()
+            .anyMatch(
+                task -> DesiredState.isWanted(task) && TaskDirt.isDirty(state, service, task));
+  }
+
+  /** Else the update would wait for their nodes, and the autoscaler for the update. */
+  private static void giveUpRoomless(Draft draft, Service service, DecisionContext context) {
+    if (service.bookkeeping().updateRun().isEmpty()
+        || service.hold().isPresent()
+        || draft.changes(service)) {
+      return;
+    }
+    List<List<Task>> slots = RoomlessSlots.of(draft.state(), service);
+    if (!slots.isEmpty()) {
+      long from = service.spec().replicas();
+      ScaleStep step =
+          new ScaleStep(
+              context.wallClock(),
+              context.clusterMillis(),
+              from,
+              from - slots.size(),
+              "the update does not wait for replicas that no node has room for");
+      draft.byPolicy(
+          Label.AUTOSCALE,
+          () -> {
+            draft.put(stepped(service, step));
+            slots.stream()
+                .flatMap(List::stream)
+                .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
+          });
+    }
+  }
+
+  private void scale(
+      Draft draft, Service service, Autoscale policy, NeedWatch watch, DecisionContext context) {
+    long now = context.clusterMillis();
+    Need need = Need.of(draft.state(), service, policy, usage.at(now));
+    watch.add(need, now);
+    long from = service.spec().replicas();
+    long to = policy.within(replicas(draft.state(), service, need, watch, now));
+    boolean beyondMax =
+        to == policy.max()
+            && (service.isBeyondMax()
+                ? need.most() > policy.max()
+                : watch.beyondMaxMillis(now) >= WARN_MILLIS);
+    if (to != from || beyondMax != service.isBeyondMax()) {
+      Service next =
+          to == from
+              ? service
+              : stepped(service, new ScaleStep(context.wallClock(), now, from, to, need.figures()));
+      draft.byPolicy(
+          Label.AUTOSCALE,
+          () -> draft.put(next.withPolicyState(kept -> kept.withBeyondMax(beyondMax))));
+    }
+  }
+
+  private static long replicas(
+      ClusterState state, Service service, Need need, NeedWatch watch, long now) {
+    long present = service.spec().replicas();
+    Optional<ScaleStep> recent =
+        service.scaleSteps().stream()
+            .findFirst()
+            .filter(step -> now - step.atMillis() < REST_MILLIS);
+    List<Task> tasks = state.tasksOf(service.id());
+    if (tasks.stream().anyMatch(state::isMovingAway)) {
+      return present; // a slot has two tasks
+    }
+    if (need.exceeds(present)) {
+      boolean waits =
+          recent.filter(step -> step.to() > step.from()).isPresent()
+              || tasks.stream().anyMatch(Need::isUnplaced);
+      return waits
+          ? present
+          : Math.min((long) Math.ceil(need.least()), present + Math.max(present, SMALL_STEP));
+    }
+    return recent.isPresent() ? present : Math.min(present, watch.highest());
+  }
+
+  private static Service stepped(Service service, ScaleStep step) {
+    return service
+        .withSpec(service.spec().withReplicas(step.to()))
+        .withPolicyState(
+            kept ->
+                kept.withScaleSteps(
+                    Stream.concat(Stream.of(step), kept.scaleSteps().stream())
+                        .limit(KEPT_STEPS)
+                        .toList()));
+  }
+}

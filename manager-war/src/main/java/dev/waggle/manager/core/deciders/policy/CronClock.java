@@ -1,0 +1,179 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
+import dev.waggle.manager.core.deciders.restart.Concerned;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Schedule;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Begins and ends the runs of jobs with a schedule. It is the one decider that compares the wall
+ * clock. The entry that begins or skips a run stores its instant, so no leader begins it again.
+ */
+public final class CronClock implements Decider {
+  /** The wall clock may be set at any time. */
+  private static final Duration POLL = Duration.ofMinutes(1);
+
+  private static final Duration MOST_SKEW = Duration.ofHours(1);
+  private static final int MOST_COUNTED = 1_000;
+
+  private final boolean ticks;
+  private long nextMillis = Long.MAX_VALUE;
+
+  /**
+   * @param ticks whether runs begin; a forecast would never end
+   */
+  public CronClock(boolean ticks) {
+    this.ticks = ticks;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    nextMillis = Long.MAX_VALUE;
+    List<Service> jobs =
+        draft.state().servicesWithPolicies().stream()
+            .filter(job -> job.cron().isPresent())
+            .toList();
+    Set<ServiceId> changed = jobs.isEmpty() ? Set.of() : Concerned.services(draft);
+    for (Service stored : jobs) {
+      Service job =
+          changed.contains(stored.id()) ? checked(draft.state(), stored, context) : stored;
+      Service next = ticks ? ticked(draft.state(), job, context) : job;
+      if (!next.equals(stored)) {
+        draft.byPolicy(Label.CRON, () -> draft.put(next));
+      }
+      next.cron()
+          .flatMap(CronState::next)
+          .filter(any -> ticks)
+          .ifPresent(due -> wakeAt(due, context));
+    }
+  }
+
+  private void wakeAt(Instant due, DecisionContext context) {
+    long left = Duration.between(context.wallClock(), due).toMillis() + 1;
+    nextMillis = Math.min(nextMillis, context.clusterMillis() + Math.min(left, POLL.toMillis()));
+  }
+
+  @Override
+  public long nextMillis() {
+    return nextMillis;
+  }
+
+  private static Service checked(ClusterState state, Service job, DecisionContext context) {
+    CronState.Run run = job.cron().flatMap(CronState::run).orElse(null);
+    JobProgress progress = JobProgress.of(state, job, context.clusterMillis());
+    if (run == null || !progress.isOver()) {
+      // A replaced secret takes the status away.
+      return job.updateStatus().isPresent() ? job : CronRuns.shown(job, context);
+    }
+    return CronRuns.ended(
+        job,
+        progress
+            .failed()
+            .map(task -> UpdateFailure.ofTask(state, task))
+            .or(() -> Optional.of("no node could run it").filter(any -> progress.isShort(job)))
+            .map(why -> run.restored() ? "the swarm was restored before its end was known" : why),
+        context);
+  }
+
+  private static Service ticked(ClusterState state, Service job, DecisionContext context) {
+    CronState cron = job.cron().orElseThrow();
+    Schedule schedule = CronRuns.schedule(job);
+    Instant now = context.wallClock();
+    if (cron.countedTo().isAfter(now.plus(MOST_SKEW))) {
+      return CronRuns.shown(
+          CronRuns.with(
+              job, CronRuns.countedTo(cron, schedule, now).withClockWasWrongAt(Optional.of(now))),
+          context);
+    }
+    Optional<Instant> first = cron.next().or(() -> schedule.after(cron.countedTo()).findFirst());
+    if (first.filter(due -> !due.isAfter(now)).isEmpty()) {
+      return first.equals(cron.next())
+          ? job
+          : CronRuns.shown(CronRuns.with(job, cron.withNext(first)), context);
+    }
+    return due(state, withoutStuckRun(state, job, context), context);
+  }
+
+  /** A node that cannot take its task must not cost the other nodes all later runs. */
+  private static Service withoutStuckRun(ClusterState state, Service job, DecisionContext context) {
+    List<Task> left =
+        state.tasksOf(job.id()).stream()
+            .filter(task -> DesiredState.isWanted(task) && !DesiredState.isReached(task))
+            .toList();
+    boolean stuck =
+        Place.isOnNodes(job)
+            && job.cron().flatMap(CronState::run).isPresent()
+            && job.hold().isEmpty()
+            && !left.isEmpty()
+            && left.stream().allMatch(task -> task.state().isBefore(TaskState.ASSIGNED));
+    return stuck
+        ? CronRuns.ended(
+            job,
+            Optional.of(
+                "on "
+                    + OpenMove.name(state, left.get(0).nodeId())
+                    + ", "
+                    + UpdateFailure.ofTask(state, left.get(0))),
+            context)
+        : job;
+  }
+
+  /** Of the instants that have come only the newest runs, unless it is too late. */
+  private static Service due(ClusterState state, Service job, DecisionContext context) {
+    CronState cron = job.cron().orElseThrow();
+    Schedule schedule = CronRuns.schedule(job);
+    Instant now = context.wallClock();
+    Optional<Instant> due =
+        schedule
+            .after(Collections.max(List.of(cron.countedTo(), now.minus(schedule.late()))))
+            .takeWhile(instant -> !instant.isAfter(now))
+            .reduce((older, newer) -> newer);
+    cron =
+        CronRuns.countedTo(missed(cron, schedule, due.orElse(now), now), schedule, due.orElse(now));
+    if (due.isPresent() && (cron.run().isEmpty() || schedule.replaces())) {
+      return CronRuns.begun(state, CronRuns.with(job, cron), due.get(), false, context);
+    }
+    if (due.isPresent()) {
+      cron =
+          cron.plus(
+              new CronState.Past(
+                  due.get(), now, CronState.Result.SKIPPED, "the last run was still under way"));
+    }
+    return CronRuns.shown(CronRuns.with(job, cron), context);
+  }
+
+  /** One row counts all instants before the end. */
+  private static CronState missed(CronState cron, Schedule schedule, Instant end, Instant now) {
+    List<Instant> missed =
+        schedule.after(cron.countedTo()).takeWhile(end::isAfter).limit(MOST_COUNTED).toList();
+    String count =
+        (missed.size() == MOST_COUNTED ? "at least " : "") + Words.count(missed.size(), "run");
+    return missed.isEmpty()
+        ? cron
+        : cron.plus(
+            new CronState.Past(
+                missed.get(0),
+                now,
+                CronState.Result.MISSED,
+                "the swarm had no leader or its clock jumped, for " + count));
+  }
+}

@@ -1,0 +1,170 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.object.service.JobIteration;
+import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.policy.Schedule;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** What becomes of a job with a schedule when a client writes it, and when a run begins or ends. */
+public final class CronRuns {
+  private CronRuns() {}
+
+  /**
+   * A write begins no run and stops none. A run from before the schedule goes on.
+   *
+   * @param forced whether the client asks for a run now
+   */
+  public static Service written(
+      ClusterState state,
+      Optional<Service> before,
+      Service job,
+      boolean forced,
+      DecisionContext context) {
+    Schedule schedule = schedule(job);
+    CronState cron = job.cron().orElseGet(() -> first(state, job, context));
+    if (before.flatMap(old -> old.policies().cron()).filter(schedule::hasSameInstants).isEmpty()) {
+      cron = fromNow(cron, schedule, context);
+    }
+    Service written =
+        with(
+            job.withJobStatus(
+                job.jobStatus().orElse(new JobStatus(new JobIteration(0), Optional.empty()))),
+            cron.withRun(cron.run().map(run -> run.withAwaited(false))));
+    return forced
+        ? begun(state, written, context.wallClock(), true, context)
+        : shown(written, context);
+  }
+
+  private static CronState first(ClusterState state, Service job, DecisionContext context) {
+    Optional<CronState.Run> run =
+        job.jobStatus()
+            .flatMap(JobStatus::lastExecution)
+            .filter(any -> !JobProgress.of(state, job, context.clusterMillis()).isOver())
+            .map(since -> run(state, job, since, false));
+    return new CronState(context.wallClock(), Optional.empty(), run, List.of(), Optional.empty());
+  }
+
+  private static CronState.Run run(ClusterState state, Service job, Instant due, boolean forced) {
+    return new CronState.Run(
+        due, forced, Place.isOnNodes(job) ? JobProgress.openNodes(state, job) : List.of(), false);
+  }
+
+  /** The swarm of the backup may have begun any run up to now, and ended the open one. */
+  public static void restored(Draft draft, DecisionContext context) {
+    for (Service job : draft.state().servicesWithPolicies()) {
+      job.cron()
+          .ifPresent(
+              cron -> {
+                CronState sealed =
+                    cron.withRun(cron.run().map(run -> run.withRestored(true).withAwaited(false)));
+                draft.put(shown(with(job, fromNow(sealed, schedule(job), context)), context));
+                draft.state().tasksOf(job.id()).stream()
+                    .filter(task -> task.state().isBefore(TaskState.RUNNING))
+                    .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
+              });
+    }
+  }
+
+  private static CronState fromNow(CronState cron, Schedule schedule, DecisionContext context) {
+    return countedTo(
+        cron, schedule, Collections.max(List.of(cron.countedTo(), context.wallClock())));
+  }
+
+  static CronState countedTo(CronState cron, Schedule schedule, Instant instant) {
+    return cron.withCountedTo(instant).withNext(schedule.after(instant).findFirst());
+  }
+
+  /** In its next run, which replaces one that is under way. */
+  static Service begun(
+      ClusterState state, Service job, Instant due, boolean forced, DecisionContext context) {
+    CronState cron = closed(job, CronState.Result.REPLACED, "the next run began", context);
+    return shown(
+        Holds.ofRun(
+            with(job, cron.withRun(Optional.of(run(state, job, due, forced))))
+                .inNextRun(context.wallClock()),
+            context),
+        context);
+  }
+
+  static Service ended(Service job, Optional<String> failure, DecisionContext context) {
+    CronState cron =
+        closed(
+            job,
+            failure.isPresent() ? CronState.Result.FAILED : CronState.Result.COMPLETED,
+            failure.orElse(""),
+            context);
+    Service ended = with(job, cron);
+    return Statuses.saying(
+        ended,
+        failure.isPresent() ? UpdateState.PAUSED : UpdateState.COMPLETED,
+        summary(ended),
+        context);
+  }
+
+  private static CronState closed(
+      Service job, CronState.Result result, String why, DecisionContext context) {
+    CronState cron = job.cron().orElseThrow();
+    return cron.run()
+        .map(
+            run ->
+                cron.withRun(Optional.empty())
+                    .plus(new CronState.Past(run.due(), context.wallClock(), result, why)))
+        .orElse(cron);
+  }
+
+  /** No deploy waits for a job that shows {@code completed}. Who has forced a run waits for it. */
+  static Service shown(Service job, DecisionContext context) {
+    return isAwaited(job)
+        ? job.withoutUpdateStatus()
+        : Statuses.saying(job, UpdateState.COMPLETED, summary(job), context);
+  }
+
+  static boolean isAwaited(Service job) {
+    return job.cron().flatMap(CronState::run).filter(CronState.Run::awaited).isPresent();
+  }
+
+  /** The next run, and the present or last one. */
+  static String summary(Service job) {
+    CronState cron = job.cron().orElseThrow();
+    Schedule schedule = schedule(job);
+    return next(job)
+        + cron.run()
+            .map(run -> "the run of " + schedule.show(run.due()) + " is under way")
+            .or(() -> cron.last().map(past -> past.text(schedule)))
+            .map(text -> "; " + text)
+            .orElse("");
+  }
+
+  public static String next(Service job) {
+    Schedule schedule = schedule(job);
+    return job.cron()
+        .flatMap(CronState::next)
+        .map(next -> "next run " + schedule.show(next))
+        .orElse(
+            schedule.isManual()
+                ? "runs only with \"docker service update --force\""
+                : "no next run: update the leader's Java, which does not know the zone "
+                    + schedule.zone());
+  }
+
+  public static Schedule schedule(Service job) {
+    return job.policies().cron().orElseThrow();
+  }
+
+  static Service with(Service job, CronState cron) {
+    return job.withPolicyState(kept -> kept.withCron(Optional.of(cron)));
+  }
+}

@@ -1,0 +1,174 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.deciders.update.UpdateRetry;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Whether the services that another depends on are ready.
+ *
+ * @param takesTasks after a power cut the state says "running" until a task's node is back
+ * @param known many services may wait for the same one
+ */
+public record Dependencies(
+    ClusterState state,
+    Predicate<NodeId> takesTasks,
+    long nowMillis,
+    Map<String, Optional<Unready>> known) {
+  private static final int LONGEST = 400;
+
+  public Dependencies(ClusterState state, Predicate<NodeId> takesTasks, long nowMillis) {
+    this(state, takesTasks, nowMillis, new HashMap<>());
+  }
+
+  /**
+   * @param failed whether it stays so until a person acts
+   */
+  public record Unready(String name, String why, boolean failed) {
+    public String text() {
+      return Printable.cut("waits for " + name + ": " + why, LONGEST);
+    }
+  }
+
+  /** What a held spec or run waits for, a failure first. */
+  public Optional<Unready> ofHeld(Service service) {
+    List<String> unwritten = service.hold().map(Hold::unwritten).orElse(List.of());
+    return service.policies().dependsOn().stream()
+        .flatMap(
+            name ->
+                (unwritten.contains(name)
+                        ? whileDeployed(name)
+                        : wentBack(name, service).or(() -> of(name)))
+                    .stream())
+        .max(Comparator.comparing(Unready::failed));
+  }
+
+  /** Its old tasks run again, but the held spec was written for its new ones. */
+  private Optional<Unready> wentBack(String name, Service held) {
+    long since = held.hold().map(Hold::writtenAtMillis).orElse(Long.MAX_VALUE);
+    return state
+        .serviceNamed(name)
+        .filter(other -> held.cron().isEmpty() && UpdateFailure.wasRolledBack(other))
+        .filter(
+            other ->
+                state.tasksOf(other.id()).stream()
+                    .anyMatch(
+                        task ->
+                            RestartRule.hasEndedByItself(task)
+                                && task.bookkeeping().statusAppliedAtMillis() > since
+                                && TaskDirt.isDirty(state, other, task)))
+        .map(other -> new Unready(name, "its update was rolled back", true));
+  }
+
+  /** Its success or failure may be that of the last deploy. */
+  private Optional<Unready> whileDeployed(String name) {
+    return of(name)
+        .filter(unready -> !unready.failed())
+        .or(() -> Optional.of(new Unready(name, "the deploy may still change it", false)));
+  }
+
+  public Optional<Unready> of(String name) {
+    return known.computeIfAbsent(name, this::check);
+  }
+
+  private Optional<Unready> check(String name) {
+    Service service = state.serviceNamed(name).orElse(null);
+    if (service == null) {
+      return Optional.of(new Unready(name, "no service " + name, false));
+    }
+    Optional<String> why =
+        service.spec().isJob()
+            ? ofJob(service)
+            : ofService(service, task -> !TaskDirt.isDirty(state, service, task));
+    Optional<String> failure =
+        service
+            .updateStatus()
+            .filter(any -> UpdateFailure.hasPaused(service))
+            .map(UpdateStatus::message)
+            .or(() -> failedRun(service));
+    return why.map(text -> new Unready(name, failure.orElse(text), failure.isPresent()));
+  }
+
+  /** A deploy resets the status of a job with a schedule, and does not run it. */
+  private static Optional<String> failedRun(Service job) {
+    return job.cron()
+        .filter(cron -> cron.run().isEmpty())
+        .flatMap(CronState::last)
+        .filter(last -> last.result() == CronState.Result.FAILED)
+        .map(last -> last.text(CronRuns.schedule(job)));
+  }
+
+  private Optional<String> ofJob(Service job) {
+    if (job.isRunClosed()) {
+      return Optional.empty();
+    }
+    if (job.jobStatus().flatMap(JobStatus::lastExecution).isEmpty()) {
+      return Optional.of("it has not run yet");
+    }
+    JobProgress progress = JobProgress.of(state, job, nowMillis);
+    boolean complete =
+        progress.isOver()
+            && progress.failed().isEmpty()
+            && !progress.isShort(job)
+            && job.hold().isEmpty();
+    return Optional.of("its run is not complete").filter(any -> !complete);
+  }
+
+  private Optional<String> ofService(Service service, Predicate<Task> counts) {
+    if (state.streamTasksOf(service.id()).filter(this::runs).anyMatch(counts)) {
+      return Optional.empty();
+    }
+    List<Task> wanted =
+        state.tasksOf(service.id()).stream().filter(DesiredState::isWanted).toList();
+    if (wanted.isEmpty()
+        && state.tasksOf(service.id()).stream()
+            .anyMatch(task -> UpdateRetry.isDone(state, task) && counts.test(task))) {
+      return Optional.empty(); // it was to run once
+    }
+    if (wanted.stream().noneMatch(this::runs)) {
+      return Optional.of(
+          "0 of "
+              + (service.spec().isReplicated() ? service.spec().replicas() : wanted.size())
+              + " tasks run");
+    }
+    return Optional.of("no task of its new spec runs");
+  }
+
+  private boolean runs(Task task) {
+    return DesiredState.isWanted(task)
+        && task.state() == TaskState.RUNNING
+        && task.nodeId().filter(takesTasks).isPresent();
+  }
+
+  /** What a later task waits for, for a while: a service that is on its way, and never a job. */
+  Optional<Unready> ofLater(Service service) {
+    return service.policies().dependsOn().stream()
+        .flatMap(name -> state.serviceNamed(name).stream())
+        .filter(other -> other.spec().isGlobal() || other.spec().replicas() > 0)
+        .flatMap(
+            other ->
+                ofService(other, any -> true)
+                    .map(why -> new Unready(other.name(), why, false))
+                    .stream())
+        .findFirst();
+  }
+}

@@ -1,0 +1,42 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.Hold;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * When a deploy is taken to be over. {@code stack deploy} writes its services in a random order,
+ * and does not say when it ends. Only the leader knows this, so a new one waits once more.
+ */
+final class Deploys {
+  private static final long QUIET_MILLIS = 10_000;
+
+  /** A script may write to a stack without end. */
+  private static final long LONGEST_MILLIS = 300_000;
+
+  private final Map<String, Long> lastWriteMillis = new HashMap<>();
+  private long knownSinceMillis;
+
+  void observe(Draft draft, long nowMillis) {
+    knownSinceMillis = draft.isAboutEverything() ? nowMillis : knownSinceMillis;
+    lastWriteMillis.values().removeIf(millis -> millis + QUIET_MILLIS < nowMillis);
+    for (ServiceId id : draft.writtenServices()) {
+      draft
+          .state()
+          .services()
+          .get(id)
+          .flatMap(Service::stack)
+          .ifPresent(stack -> lastWriteMillis.put(stack, nowMillis));
+    }
+  }
+
+  long endMillis(Service service, Hold hold) {
+    long last = Math.max(knownSinceMillis, service.stack().map(lastWriteMillis::get).orElse(0L));
+    return Math.min(
+        Math.max(last, hold.writtenAtMillis()) + QUIET_MILLIS,
+        hold.writtenAtMillis() + LONGEST_MILLIS);
+  }
+}

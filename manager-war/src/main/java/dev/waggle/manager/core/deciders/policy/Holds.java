@@ -1,0 +1,104 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Which writes of clients wait for a service's dependencies. {@link StartOrder} lets them go. */
+public final class Holds {
+  private Holds() {}
+
+  /**
+   * The service as a client has written it: held, if it has a new spec or run.
+   *
+   * @param rollback a return to what has served is not held
+   */
+  public static Service written(
+      Draft draft,
+      Optional<Service> before,
+      Service after,
+      boolean rollback,
+      DecisionContext context) {
+    Optional<Hold.Previous> previous = after.hold().map(Hold::previous);
+    if (after.policies().dependsOn().isEmpty() && previous.isEmpty()) {
+      return after;
+    }
+    ClusterState state = draft.state();
+    boolean isNew =
+        before
+            .filter(old -> TaskDirt.isSameButForPlacement(TaskFactory.lastLetGo(old), after))
+            .isEmpty();
+    if (after.cron().isPresent() && (!isNew || CronRuns.isAwaited(after))) {
+      return after;
+    }
+    if (before.isEmpty()
+        || after.spec().isJob()
+        || previous.equals(Optional.of(Hold.Previous.NONE))) {
+      return held(state, after, Hold.Previous.NONE, context);
+    }
+    if (isNew && !rollback) {
+      boolean serves = state.tasksOf(after.id()).stream().anyMatch(DesiredState::isWanted);
+      return held(
+          state,
+          after,
+          previous.orElse(serves ? Hold.Previous.SERVES : Hold.Previous.STOPPED),
+          context);
+    }
+    dropOutdated(draft, context, after);
+    // A second rollback must not start what was held.
+    return released(rollback && previous.isPresent() ? SpecChange.withoutPrevious(after) : after);
+  }
+
+  private static Service held(
+      ClusterState state, Service service, Hold.Previous previous, DecisionContext context) {
+    List<String> unwritten =
+        service.policies().dependsOn().stream()
+            .filter(
+                name ->
+                    service.stack().isPresent()
+                        && state.serviceNamed(name).flatMap(Service::stack).equals(service.stack()))
+            .toList();
+    Instant since = service.hold().map(Hold::since).orElse(context.wallClock());
+    return with(service, new Hold(previous, since, unwritten, context.clusterMillis()));
+  }
+
+  /** The tasks of a spec that was never let go must not start when its successor is. */
+  static void dropOutdated(Draft draft, DecisionContext context, Service service) {
+    if (service.hold().isPresent() && !service.previousSpecServes() && !service.spec().isJob()) {
+      draft.state().tasksOf(service.id()).stream()
+          .filter(
+              task ->
+                  task.state().isBefore(TaskState.ASSIGNED)
+                      && TaskDirt.isDirty(draft.state(), service, task))
+          .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
+    }
+  }
+
+  /** A run of a job with a schedule has begun. */
+  static Service ofRun(Service job, DecisionContext context) {
+    return job.policies().dependsOn().isEmpty() || job.hold().isPresent()
+        ? job
+        : with(
+            job,
+            new Hold(Hold.Previous.NONE, context.wallClock(), List.of(), context.clusterMillis()));
+  }
+
+  static Service with(Service service, Hold hold) {
+    return service.withPolicyState(kept -> kept.withHold(Optional.of(hold)));
+  }
+
+  static Service released(Service service) {
+    return service.withPolicyState(kept -> kept.withHold(Optional.empty()));
+  }
+}

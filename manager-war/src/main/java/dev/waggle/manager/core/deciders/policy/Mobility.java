@@ -1,0 +1,178 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.deciders.update.UpdateRules;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.EndedMove;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.service.UpdateOrder;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.template.SpecTemplates;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Whether the rebalancer may move tasks of a replicated service, and where not to. */
+public record Mobility(ClusterState state, Service service) {
+  private static final long REST_MILLIS = Duration.ofMinutes(30).toMillis();
+  private static final long PAUSE_MILLIS = 10_000;
+
+  public static boolean isOn(ClusterState state) {
+    return state
+        .cluster()
+        .filter(cluster -> cluster.bookkeeping().settings().rebalance())
+        .isPresent();
+  }
+
+  public boolean isAsked() {
+    return service.policies().rebalance().orElseGet(() -> isOn(state));
+  }
+
+  /** Why its tasks never move, even with the setting. */
+  public Optional<String> forbidden() {
+    Policies policies = service.policies();
+    if (isPinned()) {
+      return Optional.of("its volumes are pinned");
+    }
+    // A label that an older version has stored may forbid, too.
+    if (Label.REBALANCE.is(service.spec().labelsOrEmpty(), "never")) {
+      return Optional.of("its label " + Label.REBALANCE.key() + " says never");
+    }
+    if (!policies.volumeRules().perNode()
+        && state.tasksOf(service.id()).stream()
+            .anyMatch(task -> DesiredState.isWanted(task) && hasImageVolume(task))) {
+      return Optional.of("it has data in its image's VOLUME");
+    }
+    return policies.rebalance().isPresent() ? Optional.empty() : risk(service);
+  }
+
+  /** By its own label, or because it follows another's pin. */
+  boolean isPinned() {
+    return service.policies().pinned()
+        || (VolumePins.follows(service)
+            && state.tasksOf(service.id()).stream()
+                .anyMatch(
+                    task ->
+                        DesiredState.isWanted(task)
+                            && new TaskData(state, task)
+                                .guard()
+                                .filter(guard -> !guard.pinned().isEmpty())
+                                .isPresent()));
+  }
+
+  /** A label can consent only to the loss of what the spec shows. */
+  private boolean hasImageVolume(Task task) {
+    return task.anonymousVolumes().size()
+        > service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+            .filter(AnonymousVolumes::isAnonymous)
+            .count();
+  }
+
+  /** Why a move could harm it: data stays behind, or two tasks of a slot must not overlap. */
+  public static Optional<String> risk(Service service) {
+    ServiceSpec spec = service.spec();
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    ContainerSpec container = task.containerOrEmpty();
+    if (container.mountsOrEmpty().stream().anyMatch(LocalVolumes::isLocal)) {
+      return Optional.of("it has a volume on its node's disk");
+    } else if (container.mountsOrEmpty().stream().anyMatch(LocalVolumes::isOfPlugin)) {
+      return Optional.of("it has a plugin's volume, which may stay with its node");
+    } else if (container.mountsOrEmpty().stream().anyMatch(Mount::isCluster)) {
+      // The new task starts first: it would wait, or take another volume of the group.
+      return Optional.of("it has a cluster volume");
+    } else if (container.mountsOrEmpty().stream()
+        .anyMatch(
+            mount ->
+                mount.kind().equals(Optional.of(MountType.BIND))
+                    && !mount.readOnly().orElse(false))) {
+      return Optional.of("it has a writable bind mount");
+    } else if (spec.endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().stream()
+        .anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST)) {
+      return Optional.of("it publishes a port in host mode");
+    } else if (service.policies().run().filter(RunOptions::needConsent).isPresent()) {
+      return Optional.of("it has a device or privileges on its node");
+    } else if (SpecTemplates.texts(container).anyMatch(text -> text.contains(".Task.Slot"))) {
+      return Optional.of("it has .Task.Slot in a template");
+    } else if (task.restartOrDefault().conditionOrDefault() == RestartCondition.NONE) {
+      return Optional.of("its tasks are never restarted");
+    }
+    boolean alone =
+        spec.replicas() == 1 && spec.updateOrDefault().orderOrDefault() != UpdateOrder.START_FIRST;
+    return Optional.of("it has one replica and updates stop-first").filter(any -> alone);
+  }
+
+  /** Why its tasks do not move until the state changes. */
+  public Optional<String> busy() {
+    if (service.bookkeeping().updateRun().isPresent() || UpdateFailure.hasPaused(service)) {
+      return Optional.of("its update is under way or paused");
+    }
+    List<Task> live =
+        state.tasksOf(service.id()).stream()
+            .filter(
+                task ->
+                    !task.state().isTerminal()
+                        && task.nodeId().filter(node -> NodeStanding.isLost(state, node)).isEmpty())
+            .toList();
+    if (live.stream().anyMatch(state::isMovingAway)) {
+      return Optional.of("a move is under way");
+    }
+    if (live.stream().anyMatch(task -> TaskDirt.isDirty(state, service, task))) {
+      return Optional.of("it has tasks of an older spec");
+    }
+    boolean whole =
+        live.size() == service.spec().replicas()
+            && live.stream()
+                .allMatch(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task));
+    return Optional.of("some of its tasks are missing, starting or stopping").filter(any -> !whole);
+  }
+
+  boolean pauses(long nowMillis) {
+    long pause = Math.max(PAUSE_MILLIS, UpdateRules.of(service).delayMillis());
+    return service.endedMoves().stream().anyMatch(move -> nowMillis - move.atMillis() < pause);
+  }
+
+  /** Nodes on which a move has failed lately, or a slot twice: the scheduler may have left them. */
+  public Set<NodeId> resting(long nowMillis) {
+    Set<NodeId> nodes = new HashSet<>();
+    service.endedMoves().stream()
+        .filter(move -> restsItsTarget(move, nowMillis))
+        .forEach(move -> move.failedOn().ifPresent(nodes::add));
+    Set<Place> failedOnce = new HashSet<>();
+    for (Task task : state.tasksOf(service.id())) {
+      if (RestartRule.hasEndedByItself(task)
+          && nowMillis - task.bookkeeping().statusAppliedAtMillis() < REST_MILLIS
+          && !failedOnce.add(new Place(task.slot(), task.nodeId()))) {
+        task.nodeId().ifPresent(nodes::add);
+      }
+    }
+    return nodes;
+  }
+
+  static boolean restsItsTarget(EndedMove move, long nowMillis) {
+    return move.failedOn().isPresent() && nowMillis - move.atMillis() < REST_MILLIS;
+  }
+}

@@ -1,0 +1,151 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.update.UpdateRules;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Ends the moves that are under way, and begins those of a drain. It decides before the
+ * orchestrators: they would restart a new task that has failed, and stop an old one at once.
+ */
+public final class MoveSupervisor implements Decider {
+  /** The new task of a rebalancing move must run by then. */
+  public static final Duration START_LIMIT = Duration.ofMinutes(10);
+
+  /** A drained node keeps a task no longer. */
+  public static final Duration DRAIN_LIMIT = Duration.ofMinutes(2);
+
+  private final RestartRule rule = new RestartRule();
+  private final Predicate<NodeId> takesTasks;
+  private long nextMillis = Long.MAX_VALUE;
+
+  public MoveSupervisor(Predicate<NodeId> takesTasks) {
+    this.takesTasks = takesTasks;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    nextMillis = Long.MAX_VALUE;
+
+    for (Task next : draft.state().movingTasks()) {
+      OpenMove.of(draft.state(), next)
+          .ifPresentOrElse(
+              move -> {
+                if (move.isDrain()) {
+                  drain(draft, context, move);
+                } else {
+                  draft.byPolicy(Label.REBALANCE, () -> rebalance(draft, context, move));
+                }
+              },
+              () -> draft.put(OpenMove.closed(next)));
+    }
+    draft.dirtyNodes().stream()
+        .filter(node -> isDrained(draft.state(), node))
+        .forEach(node -> leave(draft, context, node));
+  }
+
+  @Override
+  public long nextMillis() {
+    return nextMillis;
+  }
+
+  private void rebalance(Draft draft, DecisionContext context, OpenMove move) {
+    Task.Bookkeeping kept = move.next().bookkeeping();
+    Optional<String> failure = move.failure();
+    long monitor = UpdateRules.of(move.service()).monitorMillis();
+    if (failure.isPresent()) {
+      move.callOff(draft, context, failure.get(), true);
+    } else if (move.hasOldEnded()) {
+      move.finish(draft, context);
+    } else if (move.service().bookkeeping().updateRun().isPresent()) {
+      move.callOff(draft, context, "the service was changed", false);
+    } else if (isDrained(draft.state(), move.source())) {
+      if (runs(move.next()) || !startsFirst(draft.state(), move.service())) {
+        move.finish(draft, context);
+      } else {
+        move.callOff(draft, context, "its old node was drained", false);
+      }
+    } else if (runs(move.next())) {
+      if (isPast(kept.statusAppliedAtMillis() + monitor, context)) {
+        move.finish(draft, context);
+      }
+    } else if (isPast(kept.createdAtMillis() + START_LIMIT.toMillis(), context)) {
+      move.callOff(draft, context, "the new task did not run within 10 minutes", true);
+    }
+  }
+
+  /** A drain is an order: if the new task does not come, the old one stops all the same. */
+  private void drain(Draft draft, DecisionContext context, OpenMove move) {
+    boolean outdated =
+        TaskDirt.isDirty(draft.state(), TaskFactory.inForce(move.service()), move.next());
+    if (move.hasOldEnded() || (runs(move.next()) && move.failure().isEmpty())) {
+      move.finish(draft, context);
+    } else if (outdated
+        || move.isTargetGone()
+        || !isDrained(draft.state(), move.source())
+        || new Mobility(draft.state(), move.service()).isPinned()) {
+      move.callOff(draft, context, "the service or its node was changed", false);
+    } else if (move.failure().isPresent()
+        || isPast(move.next().bookkeeping().createdAtMillis() + DRAIN_LIMIT.toMillis(), context)) {
+      move.finish(draft, context);
+    }
+  }
+
+  private boolean runs(Task task) {
+    return task.state() == TaskState.RUNNING && task.nodeId().filter(takesTasks).isPresent();
+  }
+
+  private boolean isPast(long millis, DecisionContext context) {
+    boolean past = millis <= context.clusterMillis();
+    nextMillis = past ? nextMillis : Math.min(nextMillis, millis);
+    return past;
+  }
+
+  private static boolean isDrained(ClusterState state, NodeId node) {
+    return NodeStanding.losesTasks(state, node) && !NodeStanding.isLost(state, node);
+  }
+
+  private void leave(Draft draft, DecisionContext context, NodeId node) {
+    ClusterState state = draft.state();
+
+    for (Task old : state.tasksOn(node)) {
+      Service service =
+          old.serviceId()
+              .flatMap(state.services()::get)
+              .filter(own -> startsFirst(state, own))
+              .orElse(null);
+      if (service != null
+          && old.state() == TaskState.RUNNING
+          && DesiredState.isWanted(old)
+          && !state.isMovingAway(old)) {
+        List<Task> slot = state.tasksIn(service.id(), old.slot());
+        if (slot.stream().filter(DesiredState::isWanted).count() == 1
+            && rule.mayRestart(state, old, slot, context.clusterMillis())) {
+          draft.put(TaskFactory.beside(draft, context, service, old, slot, true));
+        }
+      }
+    }
+  }
+
+  private static boolean startsFirst(ClusterState state, Service service) {
+    return service.spec().isReplicated()
+        && UpdateRules.of(TaskFactory.inForce(service)).isStartFirst()
+        && !new Mobility(state, service).isPinned();
+  }
+}

@@ -1,0 +1,115 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.EndedMove;
+import dev.waggle.model.object.service.TaskMove;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A move of which both tasks are wanted. */
+public record OpenMove(ClusterState state, Service service, Task old, Task next) {
+  private static final int KEPT = 10;
+
+  /** Empty if the slot or its service was removed, or an update has taken it. */
+  static Optional<OpenMove> of(ClusterState state, Task next) {
+    return next.bookkeeping()
+        .move()
+        .filter(any -> DesiredState.isWanted(next))
+        .flatMap(move -> state.tasks().get(move.from()))
+        .filter(DesiredState::isWanted)
+        .flatMap(
+            old ->
+                next.serviceId()
+                    .flatMap(state.services()::get)
+                    .map(service -> new OpenMove(state, service, old, next)));
+  }
+
+  public static List<OpenMove> all(ClusterState state) {
+    return state.movingTasks().stream().flatMap(next -> of(state, next).stream()).toList();
+  }
+
+  static Task closed(Task next) {
+    return next.withBookkeeping(
+        next.bookkeeping().withMove(next.bookkeeping().move().map(TaskMove::closed)));
+  }
+
+  boolean isDrain() {
+    return next.bookkeeping().move().filter(TaskMove::drain).isPresent();
+  }
+
+  NodeId source() {
+    return old.nodeId().orElseThrow();
+  }
+
+  boolean hasOldEnded() {
+    return old.state().isTerminal() || NodeStanding.isLost(state, source());
+  }
+
+  boolean isTargetGone() {
+    return NodeStanding.mustLeave(state, next);
+  }
+
+  /** Why the new task will not run. */
+  Optional<String> failure() {
+    if (next.state().isTerminal()) {
+      return Optional.of(UpdateFailure.ofTask(state, next));
+    }
+    if (isTargetGone()) {
+      return Optional.of("its new node is drained, shutting down or Down");
+    }
+    return next.status().err().filter(any -> next.state().isBefore(TaskState.ASSIGNED));
+  }
+
+  /** The new task is the slot's from now on. */
+  void finish(Draft draft, DecisionContext context) {
+    draft.put(Stamps.desired(old, TaskState.SHUTDOWN, context));
+    draft.put(closed(next));
+    note(draft, context, "moved " + route(), false);
+  }
+
+  /** The new task is removed, so it is no attempt of the slot. */
+  void callOff(Draft draft, DecisionContext context, String why, boolean targetIsToBlame) {
+    draft.put(Stamps.desired(closed(next), TaskState.REMOVE, context));
+    draft.markDirty(old);
+    note(draft, context, "called off the move of " + route() + ": " + why, targetIsToBlame);
+  }
+
+  /** {@code web.3 from host1 to host2}. */
+  public String route() {
+    return route(state, service, old, next.nodeId());
+  }
+
+  static String route(ClusterState state, Service service, Task old, Optional<NodeId> target) {
+    return "%s.%d from %s to %s"
+        .formatted(service.name(), old.slot(), name(state, old.nodeId()), name(state, target));
+  }
+
+  public static String name(ClusterState state, Optional<NodeId> node) {
+    return node.flatMap(state.nodes()::get).map(Node::displayName).orElse("another node");
+  }
+
+  private void note(Draft draft, DecisionContext context, String text, boolean failed) {
+    if (isDrain()) {
+      return;
+    }
+    long now = context.clusterMillis();
+    List<EndedMove> moves = new ArrayList<>(service.endedMoves());
+    moves.add(new EndedMove(text, next.nodeId().filter(any -> failed), context.wallClock(), now));
+    moves
+        .subList(0, Math.max(0, moves.size() - KEPT))
+        .removeIf(move -> !Mobility.restsItsTarget(move, now));
+    draft.put(service.withPolicyState(kept -> kept.withMoves(moves)));
+  }
+}

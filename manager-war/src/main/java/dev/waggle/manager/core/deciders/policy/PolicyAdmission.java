@@ -1,0 +1,178 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LabelFault;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.spec.NodeSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Whether the swarm can follow the policies of a spec that a client sends. */
+public final class PolicyAdmission {
+  private PolicyAdmission() {}
+
+  /**
+   * The service, prepared to take the spec. Labels that an older version has stored stay without
+   * effect as long as they would be refused, so that their service can still be changed.
+   */
+  public static Verdict<Service> admit(
+      Draft draft, DecisionContext context, Service service, ServiceSpec spec) {
+    Policies wanted = Labels.policies(spec);
+    if (wanted.isEmpty()) {
+      return Verdict.accepted(service);
+    }
+    ClusterState state = draft.state();
+    Optional<Rejection> refusal =
+        conflict(state, service, spec, wanted)
+            .or(
+                () ->
+                    Features.require(
+                        draft,
+                        context,
+                        wanted.volumes().isPresent() ? Feature.LOCAL_DATA : Feature.POLICIES));
+    if (refusal.isEmpty()) {
+      return Verdict.accepted(service.withPolicyState(kept -> kept));
+    }
+    boolean isStoredSo =
+        state.services().contains(service.id())
+            && service.bookkeeping().policy().isEmpty()
+            && wanted.equals(Labels.policies(service.spec()));
+    return isStoredSo ? Verdict.accepted(service) : Verdict.refused(refusal.get());
+  }
+
+  /** Whether an older version has stored its labels, so that they have no effect. */
+  public static boolean isDormant(Service service) {
+    return service.policies().isEmpty() && !Labels.policies(service.spec()).isEmpty();
+  }
+
+  /** Whether a write of the spec that it has would give such labels their effect. */
+  public static boolean awaitsWrite(ClusterState state, Service service) {
+    return isDormant(service)
+        && conflict(state, service, service.spec(), Labels.policies(service.spec())).isEmpty();
+  }
+
+  /** Why the policies of that spec contradict the rest of the swarm. */
+  public static Optional<Rejection> conflict(
+      ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
+    return circle(state, service, wanted)
+        .or(() -> wanted.pinned() ? scattered(state, service, spec, wanted) : Optional.empty())
+        .map(SpecFaults::rejection);
+  }
+
+  private static Optional<LabelFault> circle(ClusterState state, Service service, Policies wanted) {
+    Map<ServiceId, Service> neededBy = new HashMap<>();
+    Deque<Service> open = new ArrayDeque<>(List.of(service));
+    while (!open.isEmpty() && !wanted.dependsOn().equals(service.policies().dependsOn())) {
+      Service next = open.remove();
+      for (String name : (next.id().equals(service.id()) ? wanted : next.policies()).dependsOn()) {
+        if (name.equalsIgnoreCase(service.name())) {
+          Deque<String> names = new ArrayDeque<>(List.of(service.name()));
+          for (Service step = next; step != null; step = neededBy.get(step.id())) {
+            names.addFirst(step.name());
+          }
+          return Optional.of(
+              LabelFault.of(
+                  Label.DEPENDS_ON,
+                  "these services would wait for each other: " + String.join(" -> ", names)));
+        }
+        state
+            .serviceNamed(name)
+            .filter(found -> neededBy.putIfAbsent(found.id(), next) == null)
+            .ifPresent(open::add);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Nobody can tell which copy of a volume has the data, or which of two nodes to take. */
+  private static Optional<LabelFault> scattered(
+      ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
+    if (state.taskCountOf(service.id()) == 0) {
+      return Optional.empty();
+    }
+    VolumePins pins = VolumePins.of(state);
+    for (Task task : state.tasksOf(service.id())) {
+      Node node =
+          VolumePins.boundTo(state, task).filter(any -> DesiredState.isWanted(task)).orElse(null);
+      List<LocalData> next = DataClaims.of(spec, wanted, task.slot());
+      List<LocalData> mounted = next.stream().filter(new TaskData(state, task)::mounts).toList();
+      boolean isNews =
+          !service.policies().pinned()
+              || !mounted.equals(next)
+              || !next.stream().allMatch(service.policies().volumeRules()::covers);
+      if (node != null && isNews && !mounted.isEmpty()) {
+        if (!service.policies().pinned() && !VolumePinner.hasStarted(task)) {
+          lastRanOn(state, task, mounted).ifPresent(earlier -> pins.take(mounted, earlier));
+        }
+        Optional<String> refusal = pins.refusal(next, node);
+        if (refusal.isPresent()) {
+          return Optional.of(
+              LabelFault.of(
+                  Label.VOLUMES,
+                  "%s, and a task runs on %s. Scale the service to 0, and name the node with the data: %s"
+                      .formatted(refusal.get(), node.displayName(), NodePins.command(mounted))));
+        }
+        pins.take(mounted, node);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Where the service has last run with a volume of this task. */
+  private static Optional<Node> lastRanOn(ClusterState state, Task task, List<LocalData> mounted) {
+    return state.tasksOf(task.serviceId().orElseThrow()).stream()
+        .filter(VolumePinner::hasStarted)
+        .filter(other -> mounted.stream().anyMatch(new TaskData(state, other)::mounts))
+        .max(Comparator.comparingLong(other -> other.bookkeeping().createdAtMillis()))
+        .flatMap(Task::nodeId)
+        .flatMap(state.nodes()::get);
+  }
+
+  /** Why the node cannot have these labels. */
+  public static Optional<Rejection> refusal(
+      Draft draft, DecisionContext context, Node node, NodeSpec spec) {
+    if (!Labels.addsToNode(node.spec().labelsOrEmpty(), spec.labelsOrEmpty())) {
+      return Optional.empty();
+    }
+    Set<String> had = Set.copyOf(Labels.pins(node.spec()));
+    List<LocalData> added =
+        Labels.pins(spec).stream()
+            .filter(volume -> !had.contains(volume))
+            .map(LocalData::volume)
+            .toList();
+    return VolumePins.of(draft.state())
+        .refusal(added, node)
+        .map(
+            why ->
+                Rejection.invalidArgument(
+                    "invalid label %sNAME: %s. Scale the services of a volume to 0, then remove its label there with \"docker node update --label-rm\""
+                        .formatted(Label.PIN.key(), why)))
+        .or(() -> Features.require(draft, context, Feature.POLICIES));
+  }
+}

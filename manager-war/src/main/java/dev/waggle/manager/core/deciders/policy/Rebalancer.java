@@ -1,0 +1,170 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.schedule.Balance;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.Availability;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Begins the moves that spread services better, within budgets. It remembers only since when nodes
+ * are steady and what is left to check, so a new leader is merely later.
+ */
+public final class Rebalancer implements Decider {
+  /** So long a target must have been ready and active, and a task must have run. */
+  public static final long STEADY_MILLIS = 60_000;
+
+  public static final int MOST_MOVES = 4;
+
+  private static final long PERIOD_MILLIS = 10_000;
+
+  /** Services times nodes that one check compares: the leader's thread must not stall. */
+  static final int MOST_PAIRS = 50_000;
+
+  private final Predicate<NodeId> takesTasks;
+  private final Map<NodeId, Long> steadySince = new HashMap<>();
+  private final Set<ServiceId> unchecked = new LinkedHashSet<>();
+  private long checkedIndex = -1;
+  private long dueMillis;
+  private long activeUntilMillis;
+  private boolean changed;
+
+  public Rebalancer(Predicate<NodeId> takesTasks) {
+    this.takesTasks = takesTasks;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    long now = context.clusterMillis();
+    boolean wanted = Mobility.isOn(state) || asked(state).findAny().isPresent();
+    if (!wanted || draft.isAboutEverything()) {
+      steadySince.clear();
+      unchecked.clear();
+      changed = false;
+    }
+    if (wanted) {
+      activeUntilMillis = state.movingTasks().isEmpty() ? activeUntilMillis : now + STEADY_MILLIS;
+      changed |= observe(state, now) || state.appliedIndex() != checkedIndex;
+      if (nextMillis() <= now) {
+        check(draft, context);
+      }
+    }
+  }
+
+  @Override
+  public long nextMillis() {
+    return changed || !unchecked.isEmpty() ? dueMillis : Long.MAX_VALUE;
+  }
+
+  private static Stream<Service> asked(ClusterState state) {
+    return (Mobility.isOn(state) ? state.services() : state.servicesWithPolicies())
+        .stream()
+            .filter(
+                service -> service.spec().isReplicated() && new Mobility(state, service).isAsked());
+  }
+
+  /** Returns whether a node has come. */
+  private boolean observe(ClusterState state, long nowMillis) {
+    Set<NodeId> open =
+        state.nodes().stream()
+            .filter(
+                node ->
+                    node.spec().availabilityOrDefault() == Availability.ACTIVE
+                        && node.status().state() == NodeState.READY)
+            .map(Node::id)
+            .filter(takesTasks)
+            .collect(Collectors.toSet());
+    steadySince.keySet().retainAll(open);
+    boolean grown = open.size() > steadySince.size();
+    open.forEach(node -> steadySince.putIfAbsent(node, nowMillis));
+    return grown;
+  }
+
+  private void check(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    if (changed) {
+      asked(state).map(Service::id).forEach(unchecked::add);
+    }
+    changed = false;
+    checkedIndex = state.appliedIndex();
+
+    Balance balance = new Balance(state, takesTasks);
+    for (ServiceId id :
+        unchecked.stream().limit(MOST_PAIRS / (state.nodes().size() + 1) + 1).toList()) {
+      unchecked.remove(id);
+      Mobility mobility =
+          state
+              .services()
+              .get(id)
+              .map(service -> new Mobility(state, service))
+              .filter(its -> its.isAsked() && its.forbidden().or(its::busy).isEmpty())
+              .orElse(null);
+      if (mobility != null
+          && balance
+              .of(TaskFactory.retainedSpec(mobility.service()), any -> true, any -> true)
+              .isPresent()) {
+        unchecked.add(id); // time alone may allow it
+        balance =
+            move(draft, context, mobility, balance)
+                ? new Balance(draft.state(), takesTasks)
+                : balance;
+      }
+    }
+    // A check reads all tasks. One crash loop must not have a large, even swarm read every period.
+    boolean even = unchecked.isEmpty() && context.clusterMillis() >= activeUntilMillis;
+    dueMillis =
+        context.clusterMillis()
+            + Math.max(PERIOD_MILLIS, even ? Math.min(state.tasks().size(), STEADY_MILLIS) : 0);
+  }
+
+  private boolean move(Draft draft, DecisionContext context, Mobility mobility, Balance balance) {
+    long now = context.clusterMillis();
+    List<Task> moving = draft.state().movingTasks();
+    if (moving.size() >= MOST_MOVES || mobility.pauses(now)) {
+      return false;
+    }
+    Service service = mobility.service();
+    Set<NodeId> resting = mobility.resting(now);
+    Set<NodeId> occupied =
+        moving.stream().flatMap(task -> task.nodeId().stream()).collect(Collectors.toSet());
+    Balance.Better better =
+        balance
+            .of(
+                TaskFactory.retainedSpec(service),
+                task -> now - task.bookkeeping().statusAppliedAtMillis() >= STEADY_MILLIS,
+                node -> !resting.contains(node),
+                node ->
+                    now - steadySince.getOrDefault(node, now) < STEADY_MILLIS
+                        || occupied.contains(node))
+            .orElse(null);
+    if (better == null) {
+      return false;
+    }
+    List<Task> slot = draft.state().tasksIn(service.id(), better.task().slot());
+    draft.byPolicy(
+        Label.REBALANCE,
+        () ->
+            draft.put(
+                TaskFactory.beside(draft, context, service, better.task(), slot, false)
+                    .withNodeId(better.target().id())));
+    return true;
+  }
+}

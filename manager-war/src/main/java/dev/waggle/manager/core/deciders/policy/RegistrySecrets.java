@@ -1,0 +1,78 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.SpecFaults;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LabelFault;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.RegistryPrefix;
+import dev.waggle.model.spec.PayloadSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import java.util.Optional;
+
+/**
+ * The secrets with {@link Label#REGISTRY}. One that an older version has stored has no effect until
+ * the swarm has {@link Feature#POLICIES}: else pulls would depend on who leads.
+ */
+public final class RegistrySecrets {
+  private RegistrySecrets() {}
+
+  public static boolean areInUse(ClusterState state) {
+    return state.hasRegistrySecrets() && Features.isEnabled(state, Feature.POLICIES);
+  }
+
+  /** The one with the longest prefix of the task's image. */
+  public static Optional<Secret> of(ClusterState state, TaskSpec task) {
+    return areInUse(state)
+        ? RegistryPrefix.covering(task.containerOrEmpty().imageOrEmpty()).stream()
+            .flatMap(prefix -> state.registrySecret(prefix).stream())
+            .findFirst()
+        : Optional.empty();
+  }
+
+  /** Why the secret cannot be stored so. Enables the feature, so call it right before the write. */
+  public static Optional<Rejection> admit(
+      Draft draft, DecisionContext context, Optional<PayloadSpec> stored, PayloadSpec next) {
+    Optional<String> prefix = Labels.registry(next);
+    if (prefix.isEmpty()) {
+      return Optional.empty();
+    }
+    return rival(draft.state(), next)
+        .map(SpecFaults::rejection)
+        .or(() -> Features.require(draft, context, Feature.POLICIES))
+        // What an older version has stored can still be deployed again.
+        .filter(any -> !prefix.equals(stored.flatMap(Labels::registry)));
+  }
+
+  private static Optional<LabelFault> rival(ClusterState state, PayloadSpec spec) {
+    return Labels.registry(spec)
+        .flatMap(state::registrySecret)
+        .filter(other -> !other.name().equals(spec.nameOrEmpty()))
+        .map(
+            other ->
+                LabelFault.of(
+                    Label.REGISTRY,
+                    "the secret "
+                        + other.name()
+                        + " already serves these images for all services: replace or remove it, or name a longer path"));
+  }
+
+  /** Why a secret that an older version has stored has no effect. */
+  public static Optional<String> warning(ClusterState state, Secret secret) {
+    if (secret.isSuperseded() || Labels.registry(secret.spec()).isEmpty()) {
+      return Optional.empty();
+    }
+    return areInUse(state)
+        ? rival(state, secret.spec()).map(LabelFault::text)
+        : Optional.of(
+            "an older version has stored its label "
+                + Label.REGISTRY.key()
+                + ", and it has no effect. Upgrade all managers, then deploy or create the secret again");
+  }
+}

@@ -1,0 +1,97 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.allocate.Allocator;
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskStatus;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Keeps tasks from the scheduler while their dependencies are not ready. Those of a held spec or
+ * run wait without a limit. Later ones wait for a minute at most, so one outage cannot become two.
+ */
+public final class StartGate implements Decider {
+  private static final long LATER_MILLIS = 60_000;
+
+  private final Predicate<NodeId> takesTasks;
+  private final Set<ServiceId> waiting = new TreeSet<>();
+  private long nextMillis = Long.MAX_VALUE;
+
+  public StartGate(Predicate<NodeId> takesTasks) {
+    this.takesTasks = takesTasks;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    nextMillis = Long.MAX_VALUE;
+    if (state.servicesWithPolicies().isEmpty() || !state.hasUnassignedTasks()) {
+      return;
+    }
+    Set<ServiceId> due = draft.dirtyServices();
+    due.addAll(waiting);
+    waiting.clear();
+    Dependencies dependencies = new Dependencies(state, takesTasks, context.clusterMillis());
+    due.stream()
+        .flatMap(id -> state.servicesWithPolicies().get(id).stream())
+        .forEach(service -> gate(draft, context, service, dependencies));
+  }
+
+  @Override
+  public long nextMillis() {
+    return nextMillis;
+  }
+
+  private void gate(
+      Draft draft, DecisionContext context, Service service, Dependencies dependencies) {
+    boolean held = service.hold().isPresent() && !service.previousSpecServes();
+    Optional<String> why =
+        held
+            ? Optional.of(
+                dependencies
+                    .ofHeld(service)
+                    .map(Dependencies.Unready::text)
+                    .orElse("waits for its dependencies"))
+            : dependencies.ofLater(TaskFactory.inForce(service)).map(Dependencies.Unready::text);
+    for (Task task : draft.state().unassignedTasksOf(service.id())) {
+      if (!DesiredState.isWanted(task) || Allocator.holdsBack(task)) {
+        continue;
+      }
+      long limit = held ? Long.MAX_VALUE : limit(task);
+      if (why.isPresent() && context.clusterMillis() < limit) {
+        nextMillis = Math.min(nextMillis, limit);
+        waiting.add(service.id());
+        say(draft, context, task, task.status().withMessage(Scheduler.HELD).withErr(why.get()));
+      } else if (Scheduler.isHeld(task)) {
+        say(draft, context, task, task.status().withMessage(Allocator.ALLOCATED).withoutErr());
+      }
+    }
+  }
+
+  /** An update and a move have their own pace. */
+  private static long limit(Task task) {
+    Task.Bookkeeping kept = task.bookkeeping();
+    return kept.trial().isPresent() || kept.move().isPresent()
+        ? 0
+        : kept.createdAtMillis() + LATER_MILLIS;
+  }
+
+  private static void say(Draft draft, DecisionContext context, Task task, TaskStatus status) {
+    if (!status.equals(task.status())) {
+      draft.put(Stamps.observed(task, status.withTimestamp(context.wallClock()), context));
+    }
+  }
+}

@@ -1,0 +1,154 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
+import dev.waggle.manager.core.deciders.update.RegistryLogin;
+import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.service.FailureAction;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lets a held spec or run go when its dependencies are ready, and says what it waits for. */
+public final class StartOrder implements Decider {
+  private final Predicate<NodeId> takesTasks;
+  private final Deploys deploys = new Deploys();
+  private long nextMillis = Long.MAX_VALUE;
+
+  public StartOrder(Predicate<NodeId> takesTasks) {
+    this.takesTasks = takesTasks;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    nextMillis = Long.MAX_VALUE;
+    if (!draft.state().servicesWithPolicies().isEmpty()) {
+      draft.byPolicy(
+          Label.DEPENDS_ON,
+          () -> {
+            deploys.observe(draft, context.clusterMillis());
+            showFailedJobs(draft, context);
+            Dependencies dependencies =
+                new Dependencies(draft.state(), takesTasks, context.clusterMillis());
+            for (Service service : draft.state().servicesWithPolicies()) {
+              service
+                  .hold()
+                  .map(
+                      hold ->
+                          Holds.with(
+                              service,
+                              hold.withUnwritten(unwritten(draft, context, service, hold))))
+                  .ifPresent(held -> advance(draft, context, held, dependencies));
+            }
+          });
+    }
+  }
+
+  @Override
+  public long nextMillis() {
+    return nextMillis;
+  }
+
+  /** Without a status the docker command would wait for ever for a job that has failed. */
+  private static void showFailedJobs(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    List<Service> jobs =
+        draft.dirtyServices().stream()
+            .flatMap(id -> state.services().get(id).stream())
+            .flatMap(
+                service ->
+                    Stream.concat(
+                        Stream.of(service),
+                        service.policies().dependsOn().stream()
+                            .flatMap(name -> state.serviceNamed(name).stream())))
+            .filter(job -> job.spec().isJob() && job.cron().isEmpty() && job.hold().isEmpty())
+            .distinct()
+            .filter(job -> !job.isRunClosed() && isOrdered(state, job))
+            .toList();
+    for (Service job : jobs) {
+      draft.put(
+          JobProgress.of(state, job, context.clusterMillis())
+              .failed()
+              .map(
+                  task ->
+                      Statuses.saying(
+                          job,
+                          UpdateState.PAUSED,
+                          "the run failed: " + UpdateFailure.ofTask(state, task),
+                          context))
+              .orElse(UpdateFailure.hasPaused(job) ? job.withoutUpdateStatus() : job));
+    }
+  }
+
+  private static boolean isOrdered(ClusterState state, Service job) {
+    return !job.policies().dependsOn().isEmpty()
+        || state.servicesWithPolicies().stream()
+            .flatMap(other -> other.policies().dependsOn().stream())
+            .anyMatch(job.name()::equalsIgnoreCase);
+  }
+
+  private List<String> unwritten(Draft draft, DecisionContext context, Service service, Hold hold) {
+    long end = deploys.endMillis(service, hold);
+    List<String> left =
+        hold.unwritten().stream()
+            .filter(name -> context.clusterMillis() < end)
+            .filter(
+                name ->
+                    draft
+                        .state()
+                        .serviceNamed(name)
+                        .map(Service::id)
+                        .filter(draft.writtenServices()::contains)
+                        .isEmpty())
+            .toList();
+    nextMillis = left.isEmpty() ? nextMillis : Math.min(nextMillis, end);
+    return left;
+  }
+
+  private static void advance(
+      Draft draft, DecisionContext context, Service service, Dependencies dependencies) {
+    Holds.dropOutdated(draft, context, service);
+    Optional<Dependencies.Unready> unready = dependencies.ofHeld(service);
+    if (service.cron().isPresent() && !CronRuns.isAwaited(service)) {
+      draft.put(
+          unready.isEmpty() ? Holds.released(service) : service); // its status is the schedule's
+    } else if (unready.isEmpty()) {
+      draft.put(Holds.released(service).withoutUpdateStatus());
+    } else if (unready.get().failed()) {
+      draft.put(failed(draft.state(), service, unready.get().text(), context));
+    } else if (service.bookkeeping().updateRun().isPresent()) {
+      draft.put(Statuses.saying(service, UpdateState.UPDATING, unready.get().text(), context));
+    } else {
+      draft.put(service.withoutUpdateStatus());
+    }
+  }
+
+  private static Service failed(
+      ClusterState state, Service service, String why, DecisionContext context) {
+    Service paused = Statuses.saying(service, UpdateState.PAUSED, why, context);
+    boolean goesBack =
+        service.previousSpecServes()
+            && service.spec().updateOrDefault().failureActionOrDefault() == FailureAction.ROLLBACK;
+    return Optional.of(paused)
+        .filter(any -> goesBack)
+        .flatMap(
+            any ->
+                SpecChange.backBecause(
+                    UpdateFailure.rolledBackFor(why),
+                    RegistryLogin.forPrevious(service),
+                    Holds.released(paused),
+                    context))
+        .filter(back -> SpecChange.obstacle(state, back).isEmpty())
+        .orElse(paused);
+  }
+}

@@ -1,0 +1,32 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.Hold;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The docker command ends its wait at an {@code UpdateStatus}, so policies speak through it. */
+final class Statuses {
+  private Statuses() {}
+
+  /** Saying the same again is no change. */
+  static Service saying(
+      Service service, UpdateState state, String message, DecisionContext context) {
+    if (service
+        .updateStatus()
+        .filter(said -> said.state() == state && said.message().equals(message))
+        .isPresent()) {
+      return service;
+    }
+    Optional<Instant> now = Optional.of(context.wallClock());
+    return service.withUpdateStatus(
+        new UpdateStatus(
+            state,
+            service.hold().map(Hold::since).or(() -> now),
+            now.filter(any -> state == UpdateState.COMPLETED),
+            message));
+  }
+}

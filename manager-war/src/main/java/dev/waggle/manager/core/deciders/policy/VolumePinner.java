@@ -1,0 +1,155 @@
+package dev.waggle.manager.core.deciders.policy;
+
+import dev.waggle.manager.core.deciders.data.UnusedPins;
+import dev.waggle.manager.core.deciders.restart.Concerned;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Labels the node on which a task may have written to pinned data for the first time. */
+public final class VolumePinner implements Decider {
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    if (!Features.isEnabled(state, Feature.POLICIES)) {
+      return;
+    }
+    reopen(draft, context);
+    boolean nodesChanged = !draft.changedNodes().isEmpty();
+    List<TaskData> started =
+        Concerned.services(draft).stream()
+            .filter(id -> state.services().get(id).map(VolumePins::follows).orElse(true))
+            .flatMap(
+                id -> (nodesChanged ? state.tasksOf(id) : DirtyPlaces.tasks(draft, id)).stream())
+            .filter(task -> mayHaveStarted(draft, task) || ranBeforeLabel(draft, task))
+            .sorted(Comparator.comparingLong(task -> -task.bookkeeping().createdAtMillis()))
+            .map(task -> new TaskData(state, task))
+            .filter(task -> !task.mounted().isEmpty())
+            .toList();
+    if (!started.isEmpty()) {
+      VolumePins pins = VolumePins.of(state);
+      started.forEach(task -> pin(draft, context, pins, task));
+    }
+    if (!draft.changedNodes().isEmpty() && !state.delayedTasks().isEmpty()) {
+      recall(draft, context);
+    }
+  }
+
+  /**
+   * People remove a service and its volume to start afresh. Its pin goes with the next check of
+   * unused pins, and a new service that comes sooner must fare the same.
+   */
+  private static void reopen(Draft draft, DecisionContext context) {
+    Set<String> keys =
+        draft.writtenServices().stream()
+            .filter(id -> !draft.base().services().contains(id) && !draft.dataHint(id).searched())
+            .flatMap(id -> draft.state().services().get(id).stream())
+            .flatMap(service -> DataClaims.mounted(service.spec()).stream())
+            .map(LocalData::key)
+            .collect(Collectors.toSet());
+    for (Node node : keys.isEmpty() ? List.<Node>of() : draft.base().nodes().values()) {
+      if (keys.stream().anyMatch(key -> NodePins.has(node, key))) {
+        new UnusedPins(draft.base())
+            .of(node).stream()
+                .filter(data -> keys.contains(data.key()))
+                .forEach(
+                    data ->
+                        NodePins.change(
+                            draft,
+                            context.wallClock(),
+                            node.id(),
+                            now ->
+                                NodePins.has(now, data.key())
+                                    ? NodePins.withUnwritten(now, data)
+                                    : now));
+      }
+    }
+  }
+
+  /** A pin may come after a replacement was bound to another node. That one must never start. */
+  private static void recall(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    VolumePins pins = VolumePins.of(state);
+    for (Task task : state.delayedTasks()) {
+      if (task.desiredState() == TaskState.READY
+          && VolumePins.boundTo(state, task)
+              .flatMap(node -> pins.refusal(pins.ties(task), node))
+              .isPresent()) {
+        draft.put(Stamps.desired(task, TaskState.REMOVE, context));
+      }
+    }
+  }
+
+  /** The label has just come, and no task may be running: the newest that ran has the data. */
+  private static boolean ranBeforeLabel(Draft draft, Task task) {
+    return hasStarted(task)
+        && new TaskData(draft.state(), task).policies().pinned()
+        && !new TaskData(draft.base(), task).policies().pinned();
+  }
+
+  static boolean hasStarted(Task task) {
+    return task.state().isAfter(TaskState.READY)
+        && (task.state() != TaskState.REJECTED || RestartRule.wasEvicted(task));
+  }
+
+  /** A task that ended in an earlier round pins nothing: an operator may have moved its data. */
+  private static boolean mayHaveStarted(Draft draft, Task task) {
+    return draft
+        .base()
+        .tasks()
+        .get(task.id())
+        .flatMap(before -> VolumePins.boundTo(draft.base(), before))
+        .filter(
+            node ->
+                hasStarted(task)
+                    || task.desiredState() == TaskState.REMOVE
+                    || NodeStanding.isLost(draft.state(), node.id()))
+        .isPresent();
+  }
+
+  private static void pin(Draft draft, DecisionContext context, VolumePins pins, TaskData own) {
+    Task task = own.task();
+    Node node = task.nodeId().flatMap(draft.state().nodes()::get).orElse(null);
+    if (node == null) {
+      return;
+    }
+    List<LocalData> claimed = own.claimed();
+    for (LocalData data : own.mounted()) {
+      // A task without the label pins only what it has created for a pinned service.
+      boolean counts =
+          claimed.contains(data)
+              || NodePins.has(node, data.key())
+              || (task.dataHint().isNew() && pins.isPinned(data));
+      if (counts && pins.refusal(List.of(data), node).isEmpty()) {
+        pins.take(List.of(data), node);
+        NodePins.change(
+            draft,
+            context.wallClock(),
+            node.id(),
+            now ->
+                own.hasRun()
+                    ? NodePins.withWritten(now, data)
+                    : NodePins.has(now, data.key()) ? now : NodePins.withUnwritten(now, data));
+      }
+    }
+  }
+}

@@ -1,0 +1,88 @@
+package dev.waggle.manager.core.deciders.reap;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Task;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Deletes finished tasks when the heap is nearly full, as a history limit of 1 would. No request
+ * creates them, so none could be refused for them.
+ */
+public final class HistoryTrimmer implements Decider {
+  /** A round takes heap, too. */
+  static final int BATCH = 1_000;
+
+  private final long threshold;
+
+  /** The last tenth stays free of finished tasks, so that they never block a request. */
+  public HistoryTrimmer(long maxObjects) {
+    this.threshold = maxObjects - maxObjects / 10;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    if (!isCrowded(draft.state())) {
+      return;
+    }
+    ClusterState state = draft.state();
+    boolean everywhere = looksEverywhere(draft);
+    Collection<ServiceId> services =
+        everywhere ? state.services().keys().toList() : draft.dirtyServices();
+    services.stream()
+        .flatMap(id -> state.services().get(id).stream())
+        .map(
+            service ->
+                everywhere
+                    ? Place.group(state, service.id())
+                    : DirtyPlaces.withHistory(draft, service))
+        .flatMap(places -> places.values().stream())
+        .filter(slot -> slot.size() > 1)
+        .flatMap(slot -> dispensable(state, slot, context.clusterMillis()))
+        .limit(BATCH)
+        .takeWhile(task -> isCrowded(draft.state()))
+        .forEachOrdered(draft::remove);
+  }
+
+  /**
+   * The last task that ran with local data tells where that is, and its anonymous volumes go with
+   * it.
+   */
+  private static Stream<Task> dispensable(ClusterState state, List<Task> slot, long nowMillis) {
+    List<Task> surplus = TaskReaper.surplus(state, slot, 1, nowMillis);
+    Optional<Task> kept =
+        surplus.stream()
+            .map(task -> new TaskData(state, task))
+            .filter(
+                data ->
+                    data.hasRun()
+                        && !(data.mounted().isEmpty() && data.task().anonymousVolumes().isEmpty()))
+            .map(TaskData::task)
+            .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
+    return surplus.stream().filter(task -> !kept.equals(Optional.of(task)));
+  }
+
+  private boolean isCrowded(ClusterState state) {
+    return state.objectsHeld() + state.attachmentsHeld() > threshold;
+  }
+
+  /**
+   * Reading all tasks is too slow for each round, and a slot that replaces a task makes room by
+   * itself. The others give way when the swarm grows, and after a full batch.
+   */
+  private static boolean looksEverywhere(Draft draft) {
+    return draft.state().objectsWanted() > draft.base().objectsWanted()
+        || draft.state().nodes().size() > draft.base().nodes().size()
+        || draft.events().stream().filter(event -> event.after().isEmpty()).count() >= BATCH;
+  }
+}

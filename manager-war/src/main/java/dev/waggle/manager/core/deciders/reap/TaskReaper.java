@@ -1,0 +1,149 @@
+package dev.waggle.manager.core.deciders.reap;
+
+import dev.waggle.manager.core.deciders.restart.Orphaning;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Deletes what nobody needs any more: tasks desired REMOVE that have stopped or never started, the
+ * oldest ended tasks of a slot beyond the history limit, and kept specs without tasks. The newest
+ * task of a slot always stays, and what completed in a job's last run, since they say whether the
+ * slot is done; what a rolling update has made stays until that is over.
+ */
+public final class TaskReaper implements Decider {
+  private static final Comparator<Task> OLDEST_FIRST =
+      Comparator.<Task>comparingLong(task -> task.bookkeeping().statusAppliedAtMillis())
+          .thenComparingLong(task -> task.bookkeeping().createdAtMillis())
+          .thenComparing(Task::id);
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    // Nobody waits any more for an evicted task on a node that is removed or given up.
+    draft.changedNodes().stream()
+        .filter(node -> NodeStanding.isLost(draft.state(), node))
+        .flatMap(node -> draft.state().tasksOn(node).stream())
+        .filter(RestartRule::isEndAwaited)
+        .forEach(draft::markDirty);
+    long now = context.clusterMillis();
+    for (ServiceId service : draft.dirtyServices()) {
+      DirtyPlaces.tasks(draft, service).stream()
+          .filter(task -> isRemovable(draft.state(), task, now))
+          .forEach(draft::remove);
+
+      draft.state().services().get(service).stream()
+          .flatMap(found -> DirtyPlaces.withHistory(draft, found).values().stream())
+          .filter(slot -> slot.size() > 1)
+          .forEach(
+              slot ->
+                  surplus(draft.state(), slot, historyLimit(draft.state()), now)
+                      .forEach(draft::remove));
+      unusedSpecs(draft.state(), service).forEach(draft::remove);
+    }
+  }
+
+  private static boolean isRemovable(ClusterState state, Task task, long now) {
+    return task.desiredState() == TaskState.REMOVE
+        && (neverRan(task) || hasEnded(state, task, now));
+  }
+
+  private static boolean neverRan(Task task) {
+    return task.state().isBefore(TaskState.ASSIGNED);
+  }
+
+  /** An evicted task counts as ended at once, but its successor waits for its container. */
+  private static boolean hasEnded(ClusterState state, Task task, long now) {
+    return task.state().isTerminal() && !Orphaning.mayHaveContainer(state, task, now);
+  }
+
+  private static Optional<UpdateRun> runOf(ClusterState state, ServiceId service) {
+    return state.services().get(service).flatMap(found -> found.bookkeeping().updateRun());
+  }
+
+  private static long historyLimit(ClusterState state) {
+    return state.cluster().map(Cluster::spec).map(s -> s.taskHistoryRetentionLimit()).orElse(-1L);
+  }
+
+  /** The tasks of a slot that may go with that history limit, the oldest first. */
+  static List<Task> surplus(ClusterState state, List<Task> slot, long history, long now) {
+    Task newest =
+        slot.stream()
+            .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
+            .orElseThrow();
+    long limit = limit(state, newest, history);
+    if (limit < 0 || slot.size() <= limit) {
+      return List.of();
+    }
+    Optional<UpdateRun> run = newest.serviceId().flatMap(service -> runOf(state, service));
+    return slot.stream()
+        .filter(task -> !task.equals(newest))
+        .filter(task -> !isCountedBy(run, task))
+        .filter(task -> !settles(task, newest))
+        .filter(
+            task -> hasEnded(state, task, now) || (neverRan(task) && !DesiredState.isWanted(task)))
+        .sorted(OLDEST_FIRST)
+        .limit(slot.size() - limit)
+        .toList();
+  }
+
+  /** What has completed says that the slot of its run is done, whatever was tried after it. */
+  private static boolean settles(Task task, Task newest) {
+    return DesiredState.isReached(task) && task.jobIteration().equals(newest.jobIteration());
+  }
+
+  /** What an update under way has made says how many slots have failed. */
+  private static boolean isCountedBy(Optional<UpdateRun> run, Task task) {
+    return run.isPresent()
+        && task.bookkeeping()
+            .trial()
+            .filter(trial -> trial.run() == run.get().number())
+            .isPresent();
+  }
+
+  /** Tasks to keep in a slot: all those that the restart rule counts, negative for all. */
+  private static long limit(ClusterState state, Task newest, long history) {
+    long attempts = RestartRule.maxAttempts(state, newest);
+
+    boolean keepsRuns =
+        RestartRule.isScheduled(state, newest) && (history < 0 || history > attempts);
+    long limit = attempts == 0 || keepsRuns ? history : attempts + 1;
+    long counted = Math.max(Rollout.ATTEMPTS, attempts + 1) + 1;
+    return limit >= 0 && limit < counted && isInRollout(state, newest) ? counted : limit;
+  }
+
+  private static List<RetainedSpec> unusedSpecs(ClusterState state, ServiceId id) {
+    Optional<Long> current =
+        state.services().get(id).map(service -> service.bookkeeping().specVersion());
+    return state
+        .specsOf(id)
+        .filter(spec -> !current.equals(Optional.of(spec.specVersion())))
+        .filter(spec -> !state.slotsOf(id).hasSpec(spec.specVersion()))
+        .toList();
+  }
+
+  /** A stack's rollout counts the failures of each slot. */
+  public static boolean isInRollout(ClusterState state, Task task) {
+    return task.serviceId()
+        .flatMap(state.services()::get)
+        .flatMap(Service::stack)
+        .flatMap(stack -> state.revisionsOf(stack).stream().findFirst())
+        .filter(newest -> !newest.hasConverged())
+        .isPresent();
+  }
+}

@@ -1,0 +1,92 @@
+package dev.waggle.manager.core.deciders.restart;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * Lets replacements start: desired READY becomes RUNNING (COMPLETE for a job's task) once the delay
+ * is over and no other task of the slot may still run, or the wait for that has reached its limit.
+ * Until then the agent may prepare the container, so that the switch is quick.
+ */
+public final class DelayedStart implements Decider {
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    List<Task> due =
+        state.delayedTasks().stream().filter(task -> isDue(task, context.clusterMillis())).toList();
+    Set<ServiceId> concerned = due.isEmpty() ? Set.of() : Concerned.services(draft);
+    for (Task task : due) {
+      task.serviceId()
+          .filter(concerned::contains)
+          .flatMap(state.services()::get)
+          .ifPresent(
+              service ->
+                  letStart(
+                      draft, context, task, Place.of(service, task).tasks(state, service.id())));
+    }
+  }
+
+  private static boolean isDue(Task task, long nowMillis) {
+    OptionalLong startAt = task.bookkeeping().startAtMillis();
+    return task.desiredState() == TaskState.READY
+        && !task.state().isTerminal()
+        && startAt.isPresent()
+        && startAt.getAsLong() <= nowMillis;
+  }
+
+  private static void letStart(Draft draft, DecisionContext context, Task task, List<Task> slot) {
+    long now = context.clusterMillis();
+    List<Task> running = Predecessors.stillRunning(draft.state(), slot);
+    // A timeout is no verdict, and a second writer would corrupt pinned data.
+    if (slot.stream().anyMatch(old -> Predecessors.mayStillWrite(draft.state(), old, task))) {
+      return;
+    }
+    boolean isWaitedFor = !running.isEmpty() && now < awaitUntil(task);
+    List<Task> unreported = UnreportedEnds.in(draft.state(), slot, now);
+    if (!unreported.isEmpty() && !isWaitedFor) {
+      long last = UnreportedEnds.lastMillis(draft.state(), unreported);
+      draft.put(StartCondition.awaitingUntil(task, last));
+    }
+    if (!unreported.isEmpty() || isWaitedFor) {
+      return;
+    }
+    running.forEach(old -> draft.put(overdue(old, task, context)));
+    Task released = Stamps.desired(task, DesiredState.of(task), context);
+    draft.put(StartCondition.removedFrom(released));
+  }
+
+  /** The slot shows why two of its tasks may run. */
+  private static Task overdue(Task old, Task successor, DecisionContext context) {
+    String why = "did not report in time that it stopped: task " + successor.id() + " replaces it";
+    TaskStatus status = old.status().withErr(why);
+    // A newer stamp would count as an evicted task's end, and free its addresses.
+    return RestartRule.wasEvicted(old)
+        ? old.withStatus(status)
+        : Stamps.observed(old, status, context);
+  }
+
+  private static long awaitUntil(Task task) {
+    return task.bookkeeping().awaitUntilMillis().orElse(Long.MIN_VALUE);
+  }
+
+  /** When, in cluster time, a decision about the task could differ though nothing has changed. */
+  public static LongStream instants(Task task) {
+    Task.Bookkeeping b = task.bookkeeping();
+    return task.desiredState() == TaskState.READY
+        ? LongStream.concat(b.startAtMillis().stream(), b.awaitUntilMillis().stream())
+        : LongStream.empty();
+  }
+}

@@ -1,0 +1,67 @@
+package dev.waggle.manager.core.deciders.restart;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.util.stream.LongStream;
+
+/**
+ * Gives up the tasks of a node that has been Down for 24 hours: their outcome will not be known,
+ * and what they hold is free again. Counted from when the node was found Down, whoever led then.
+ */
+public final class Orphaning implements Decider {
+  /** How long a node may be Down before its tasks are orphaned. */
+  public static final Duration PATIENCE = Duration.ofHours(24);
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    for (NodeId id : draft.changedNodes()) {
+      boolean isGivenUp =
+          state.nodes().get(id).stream()
+              .flatMapToLong(Orphaning::instants)
+              .anyMatch(millis -> millis <= context.clusterMillis());
+      if (isGivenUp) {
+        state.tasksOn(id).stream()
+            .filter(Orphaning::mayRun)
+            .forEach(task -> draft.put(orphaned(task, context)));
+      }
+    }
+  }
+
+  /** Whether it may run. On a Down node it may, until the node says otherwise or is given up. */
+  public static boolean mayHaveContainer(ClusterState state, Task task, long nowMillis) {
+    return mayRun(task)
+        || (RestartRule.isEndAwaited(task)
+            && task.nodeId()
+                .flatMap(state.nodes()::get)
+                .filter(node -> instants(node).allMatch(at -> at > nowMillis))
+                .isPresent());
+  }
+
+  private static boolean mayRun(Task task) {
+    return !task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal();
+  }
+
+  private static Task orphaned(Task task, DecisionContext context) {
+    return Stamps.observed(
+        task,
+        task.status().withState(TaskState.ORPHANED).withTimestamp(context.wallClock()),
+        context);
+  }
+
+  /** When, in cluster time, the tasks of the node are given up; empty if it is not Down. */
+  public static LongStream instants(Node node) {
+    return node.status().state() == NodeState.DOWN
+        ? node.bookkeeping().downSinceMillis().stream().map(since -> since + PATIENCE.toMillis())
+        : LongStream.empty();
+  }
+}

@@ -1,0 +1,48 @@
+package dev.waggle.manager.core.deciders.restart;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.List;
+
+/** Tasks of a slot that are to stop and may still run on a node that can report their end. */
+final class Predecessors {
+  private static final Comparator<Task> NEWEST_FIRST =
+      Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
+          .reversed()
+          .thenComparing(Task::id);
+
+  private Predecessors() {}
+
+  /** All such tasks, the newest first. */
+  static List<Task> stillRunning(ClusterState state, List<Task> slot) {
+    return slot.stream()
+        .filter(task -> task.desiredState().isAfter(TaskState.COMPLETE))
+        .filter(task -> mayRun(state, task))
+        .sorted(NEWEST_FIRST)
+        .toList();
+  }
+
+  private static boolean mayRun(ClusterState state, Task task) {
+    return RestartRule.mayStillRun(state, task)
+        && (!task.state().isTerminal() || isEvictedContainer(task));
+  }
+
+  /** It counts as rejected, but has yet to stop like any other. */
+  private static boolean isEvictedContainer(Task task) {
+    return RestartRule.isEndAwaited(task)
+        && task.status().containerStatus().filter(container -> container.pid() > 0).isPresent();
+  }
+
+  /** Whether it is to stop, and may still write pinned data on its successor's node. */
+  static boolean mayStillWrite(ClusterState state, Task old, Task successor) {
+
+    return !DesiredState.isWanted(old)
+        && RestartRule.mayStillRun(state, old)
+        && successor.nodeId().or(old::nodeId).equals(old.nodeId())
+        && new TaskData(state, old).isSoleWriter();
+  }
+}

@@ -1,0 +1,209 @@
+package dev.waggle.manager.core.deciders.restart;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.spec.service.RestartPolicy;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Whether and when a task gets a successor: the restart policy of the spec that the task was made
+ * from. Everything is derived from the state, so that a new leader goes on where the old one
+ * stopped.
+ */
+public final class RestartRule {
+  /** How long beyond its stop grace period a task's end is waited for. */
+  public static final Duration STOP_PATIENCE = Duration.ofSeconds(60);
+
+  /**
+   * Message of a task that the constraint enforcer has evicted: its container may still run. The
+   * stored state says it by this text alone, as with {@link #LOST}: neither ever changes.
+   */
+  public static final String EVICTED = "task rejected by constraint enforcer";
+
+  /** The same for a task whose cluster volume is drained or removed. */
+  public static final String EVICTED_FROM_VOLUME = "task rejected by volume enforcer";
+
+  /** Message of a task whose node was Down when it was removed: nobody waits for its end. */
+  public static final String LOST = "Task belonged to a node that has been deleted, and was down";
+
+  /** Without a limit a broken run would never end, and all later ones would be skipped. */
+  private static final long CRON_ATTEMPTS = 3;
+
+  /** Whether the policy allows a successor for {@code task}, which is one of {@code slot}. */
+  public boolean mayRestart(ClusterState state, Task task, List<Task> slot, long nowMillis) {
+    RestartPolicy policy = specOf(state, task).restartOrDefault();
+    boolean allowed =
+        switch (policy.conditionOrDefault()) {
+          case NONE -> false;
+          case ON_FAILURE -> task.state() != TaskState.COMPLETE;
+          case ANY -> !DesiredState.isReached(task);
+        };
+    return allowed
+        && (costsNoAttempt(state, task)
+            || hasAttemptsLeft(policy, maxAttempts(state, task), task, slot, nowMillis));
+  }
+
+  /** When machines reboot in turn, a slot may be handed over once for each of them. */
+  public static boolean costsNoAttempt(ClusterState state, Task task) {
+    return DesiredState.isWanted(task)
+        && !task.state().isTerminal()
+        && NodeStanding.isHandedOver(state, task);
+  }
+
+  /** How often the task's slot is tried again; 0 for no limit. */
+  public static long maxAttempts(ClusterState state, Task task) {
+    return maxAttempts(specOf(state, task).restartOrDefault(), isScheduled(state, task));
+  }
+
+  public static long maxAttempts(RestartPolicy policy, boolean scheduled) {
+    long asked = policy.maxAttemptsOrZero();
+    return asked == 0 && scheduled ? CRON_ATTEMPTS : asked;
+  }
+
+  /** Whether the task is of a job with a schedule. */
+  public static boolean isScheduled(ClusterState state, Task task) {
+    return task.serviceId()
+        .flatMap(state.servicesWithPolicies()::get)
+        .flatMap(Service::cron)
+        .isPresent();
+  }
+
+  private static boolean hasAttemptsLeft(
+      RestartPolicy policy, long attempts, Task task, List<Task> slot, long nowMillis) {
+
+    Duration window = policy.maxAttemptsOrZero() == 0 ? Duration.ZERO : policy.windowOrZero();
+    return attempts == 0
+        || RestartHistory.of(task, slot).within(window, endOf(task, nowMillis)) < attempts;
+  }
+
+  /** A task that was given up while it ran ended when it was told to stop. */
+  private static long endOf(Task task, long nowMillis) {
+    return task.state().isTerminal()
+        ? task.bookkeeping().statusAppliedAtMillis()
+        : task.bookkeeping().desiredShutdownAtMillis().orElse(nowMillis);
+  }
+
+  /**
+   * Whether a task that ended before it was let start must rest until its own delay is over. This
+   * bounds fast loops, such as a missing image, to one attempt per delay.
+   */
+  public boolean mustRest(Task task, long nowMillis) {
+    return task.state().isTerminal()
+        && task.bookkeeping().startAtMillis().orElse(nowMillis) > nowMillis;
+  }
+
+  /**
+   * When the successor of {@code old} may start. No delay of the policy when the node is to blame:
+   * drained, shutting down, Down or removed.
+   *
+   * @param slot the tasks of the slot, {@code old} among them and already desired to stop
+   */
+  public StartCondition successorOf(ClusterState state, Task old, List<Task> slot, long nowMillis) {
+    long unfinished = old.bookkeeping().startAtMillis().orElse(nowMillis);
+    long startAt = Math.max(nowMillis + delayMillis(state, old), unfinished);
+    return awaiting(state, slot, startAt, nowMillis);
+  }
+
+  /** When a task that is put into a slot without delay may start. */
+  public StartCondition newcomerIn(ClusterState state, List<Task> slot, long nowMillis) {
+    return awaiting(state, slot, nowMillis, nowMillis);
+  }
+
+  private static StartCondition awaiting(
+      ClusterState state, List<Task> slot, long startAtMillis, long nowMillis) {
+    List<Task> running = Predecessors.stillRunning(state, slot);
+    Duration grace =
+        running.stream()
+            .map(task -> UnreportedEnds.stopGrace(state, task))
+            .max(Comparator.naturalOrder())
+            .orElse(Duration.ZERO);
+    long limit = nowMillis + grace.plus(STOP_PATIENCE).toMillis();
+    List<Task> unreported = UnreportedEnds.in(state, slot, nowMillis);
+    Optional<TaskId> awaits =
+        Stream.concat(running.stream(), unreported.stream()).map(Task::id).findFirst();
+    boolean onlyUnreported = running.isEmpty() && !unreported.isEmpty();
+    long until = onlyUnreported ? UnreportedEnds.lastMillis(state, unreported) : limit;
+    return new StartCondition(startAtMillis, awaits, Math.max(startAtMillis, until));
+  }
+
+  private static long delayMillis(ClusterState state, Task old) {
+    return NodeStanding.mustLeave(state, old) ? 0 : delayOf(state, old).toMillis();
+  }
+
+  static Duration delayOf(ClusterState state, Task task) {
+    return specOf(state, task).restartOrDefault().delayOrDefault();
+  }
+
+  /** Whether the task has exited with 0 by itself, and its policy wants no other after that. */
+  public static boolean hasCompletedAsIntended(ClusterState state, Task task) {
+    return task.state() == TaskState.COMPLETE
+        && hasEndedByItself(task)
+        && conditionOf(state, task) != RestartCondition.ANY;
+  }
+
+  public static RestartCondition conditionOf(ClusterState state, Task task) {
+    return specOf(state, task).restartOrDefault().conditionOrDefault();
+  }
+
+  /** Complete, failed or rejected; and nobody had told it to stop. */
+  public static boolean hasEndedByItself(Task task) {
+    boolean ended =
+        task.state() == TaskState.COMPLETE
+            || task.state() == TaskState.FAILED
+            || task.state() == TaskState.REJECTED;
+    return ended
+        && !wasEvicted(task)
+        && task.bookkeeping().desiredShutdownAtMillis().orElse(Long.MAX_VALUE)
+            >= task.bookkeeping().statusAppliedAtMillis();
+  }
+
+  /** Whether an enforcer has ended the task; its container goes on until it stops. */
+  public static boolean wasEvicted(Task task) {
+    return task.state() == TaskState.REJECTED
+        && task.status()
+            .message()
+            .filter(said -> said.equals(EVICTED) || said.equals(EVICTED_FROM_VOLUME))
+            .isPresent();
+  }
+
+  /**
+   * Whether the task was evicted and told to stop, and its node has yet to say that it has. It
+   * keeps its state when that comes; that its status is newer than the desired state is how it is
+   * known.
+   */
+  public static boolean isEndAwaited(Task task) {
+    Task.Bookkeeping b = task.bookkeeping();
+    return wasEvicted(task)
+        && b.statusAppliedAtMillis() <= b.desiredShutdownAtMillis().orElse(Long.MAX_VALUE);
+  }
+
+  /** Whether its container may run, on a node that can report its end. */
+  public static boolean mayStillRun(ClusterState state, Task task) {
+    return !task.state().isBefore(TaskState.ASSIGNED)
+        && (!task.state().isTerminal() || isEndAwaited(task))
+        && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
+  }
+
+  /** The evicted task, whose node has now said that it has ended. */
+  public static Task ended(Task evicted, long nowMillis) {
+    Task.Bookkeeping b = evicted.bookkeeping();
+    long told = b.desiredShutdownAtMillis().orElse(nowMillis);
+    return evicted.withBookkeeping(b.withStatusAppliedAtMillis(Math.max(nowMillis, told + 1)));
+  }
+
+  private static TaskSpec specOf(ClusterState state, Task task) {
+    return state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
+  }
+}

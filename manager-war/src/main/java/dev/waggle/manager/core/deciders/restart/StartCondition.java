@@ -1,0 +1,48 @@
+package dev.waggle.manager.core.deciders.restart;
+
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * When a replacement may start, in cluster time: not before {@code startAtMillis}, and while
+ * another task of its slot may still run not before {@code awaitUntilMillis}.
+ *
+ * @param awaits the task whose end is waited for
+ */
+public record StartCondition(long startAtMillis, Optional<TaskId> awaits, long awaitUntilMillis) {
+
+  /** Whether nothing has to be waited for. */
+  public boolean isMet(long nowMillis) {
+    return awaits.isEmpty() && startAtMillis <= nowMillis;
+  }
+
+  /** The task, waiting for this. */
+  public Task applyTo(Task task) {
+    return task.withBookkeeping(
+        task.bookkeeping()
+            .withStartAtMillis(OptionalLong.of(startAtMillis))
+            .withAwaits(awaits, OptionalLong.of(awaitUntilMillis)));
+  }
+
+  /** The task, waiting for others of its slot until then at most. */
+  static Task awaitingUntil(Task task, long awaitUntilMillis) {
+    return task.withBookkeeping(
+        task.bookkeeping()
+            .withAwaits(task.bookkeeping().awaits(), OptionalLong.of(awaitUntilMillis)));
+  }
+
+  /**
+   * The task, waiting for nothing any more but a node. One that an update made, and that has none
+   * yet, keeps in mind for which task it came: that one's place is owed to it.
+   */
+  static Task removedFrom(Task task) {
+    Task.Bookkeeping b = task.bookkeeping();
+    boolean isOwed = task.state().isBefore(TaskState.ASSIGNED) && b.trial().isPresent();
+    return task.withBookkeeping(
+        b.withStartAtMillis(OptionalLong.empty())
+            .withAwaits(isOwed ? b.awaits() : Optional.empty(), OptionalLong.empty()));
+  }
+}

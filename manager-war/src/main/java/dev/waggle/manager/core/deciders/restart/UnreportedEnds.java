@@ -1,0 +1,66 @@
+package dev.waggle.manager.core.deciders.restart;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tasks that count as ended though their container may still run, or be about to start: those that
+ * the constraint enforcer has evicted, until their node says that they have stopped, and those of a
+ * node that has left or was removed while it lived, which can say nothing any more. Each is given
+ * the time that it has to stop.
+ */
+final class UnreportedEnds {
+  private UnreportedEnds() {}
+
+  /** Those of the tasks that may still run. */
+  static List<Task> in(ClusterState state, Collection<Task> slot, long nowMillis) {
+    return slot.stream()
+        .filter(task -> isUnreported(state, task) && endMillis(state, task) > nowMillis)
+        .toList();
+  }
+
+  /** Until when one of them may, in cluster time; in the past if there is none. */
+  static long lastMillis(ClusterState state, Collection<Task> unreported) {
+    return unreported.stream()
+        .mapToLong(task -> endMillis(state, task))
+        .max()
+        .orElse(Long.MIN_VALUE);
+  }
+
+  private static long endMillis(ClusterState state, Task task) {
+    return toldToStopMillis(task) + stopGrace(state, task).toMillis();
+  }
+
+  private static boolean isUnreported(ClusterState state, Task task) {
+    boolean isOfRemovedNode =
+        task.state() == TaskState.ORPHANED
+            && !task.status().message().equals(Optional.of(RestartRule.LOST))
+            && task.nodeId().filter(node -> !state.nodes().contains(node)).isPresent();
+    boolean isOfLeaver =
+        !task.state().isBefore(TaskState.STARTING)
+            && !task.state().isTerminal()
+            && task.nodeId().filter(node -> NodeStanding.hasLeft(state, node)).isPresent();
+    return isOfRemovedNode || isOfLeaver || RestartRule.isEndAwaited(task);
+  }
+
+  private static long toldToStopMillis(Task task) {
+    Task.Bookkeeping b = task.bookkeeping();
+    return b.desiredShutdownAtMillis().orElse(b.statusAppliedAtMillis());
+  }
+
+  static Duration stopGrace(ClusterState state, Task task) {
+    return state
+        .specOf(task)
+        .map(RetainedSpec::taskTemplate)
+        .flatMap(spec -> spec.containerOrEmpty().stopGracePeriod())
+        .orElse(ContainerSpec.DEFAULT_STOP_GRACE_PERIOD);
+  }
+}

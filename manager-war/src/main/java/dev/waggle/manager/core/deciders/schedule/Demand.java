@@ -1,0 +1,64 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.manager.core.deciders.csi.VolumeNeed;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.model.constraint.Constraint;
+import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.service.Placement;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What tasks of one spec ask of a node, read from the spec once for all of them.
+ *
+ * @param constraints empty also when they cannot be read
+ * @param clusterVolumes what its mounts of that kind name
+ */
+record Demand(
+    ServiceId service,
+    long specVersion,
+    Resources reservations,
+    Set<PluginNeed> plugins,
+    List<Constraint> constraints,
+    Set<TakenPort> hostPorts,
+    List<VolumeNeed> clusterVolumes,
+    List<Overlay> overlays,
+    Placement placement,
+    Optional<RunOptions> run,
+    boolean secretDrivers,
+    boolean keepsAnonymous) {
+
+  static Demand of(ClusterState state, RetainedSpec spec) {
+    Placement placement = spec.taskTemplate().placementOrDefault();
+    return new Demand(
+        spec.serviceId(),
+        spec.specVersion(),
+        spec.taskTemplate().reservations(),
+        PluginNeed.of(state, spec),
+        ConstraintParser.parseAll(placement.constraintsOrEmpty()).orElse(List.of()),
+        TakenPort.of(spec.endpoint().orElse(EndpointSpec.EMPTY)),
+        VolumeNeed.of(state, spec),
+        NetworkTargets.attachments(state, spec.taskTemplate().networksOrEmpty(), spec.endpoint())
+            .stream()
+            .flatMap(on -> Overlay.of(on.network()).stream())
+            .toList(),
+        placement,
+        spec.policiesOrNone().run(),
+        SecretDriverFilter.isNeeded(state, spec),
+        spec.policiesOrNone().volumeRules().keepsAnonymous().orElse(false));
+  }
+
+  boolean reserves() {
+    return reservations.nanoCpusOrZero() != 0
+        || reservations.memoryBytesOrZero() != 0
+        || !reservations.genericOrEmpty().isEmpty();
+  }
+}

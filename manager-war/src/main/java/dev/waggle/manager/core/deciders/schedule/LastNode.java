@@ -1,0 +1,62 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A task with local data that is not pinned first tries the node where its slot has last run. */
+record LastNode(ClusterState state, Task task) {
+  /** After so many failed attempts the node itself may be broken. */
+  private static final int MAX_FAILED_STARTS = 5;
+
+  /** Empty also beside a task that goes on: start-first would put two writers on its files. */
+  Optional<NodeId> node() {
+    return task.dataHint()
+        .lastNode()
+        .filter(node -> !failsToStart() && liveOn(node).noneMatch(DesiredState::isWanted));
+  }
+
+  /** Whether its predecessor is about to free what it holds there, such as a host port. */
+  boolean awaitsRoomOn(NodeId node) {
+    return task.desiredState() == TaskState.READY && liveOn(node).findAny().isPresent();
+  }
+
+  private boolean failsToStart() {
+    return task.bookkeeping()
+            .failures()
+            .filter(failures -> failures.count() >= MAX_FAILED_STARTS)
+            .isPresent()
+        && earlier()
+            .max(Comparator.comparingLong(old -> old.bookkeeping().createdAtMillis()))
+            .filter(old -> hasPeers() || !new TaskData(state, old).hasRun())
+            .isPresent();
+  }
+
+  /** The only replica keeps crashing on its data rather than run on none. */
+  boolean hasPeers() {
+    return new TaskData(state, task)
+        .service()
+        .filter(service -> !VolumePins.isSingle(service.spec()))
+        .isPresent();
+  }
+
+  private Stream<Task> liveOn(NodeId node) {
+    return earlier()
+        .filter(
+            old -> old.nodeId().equals(Optional.of(node)) && RestartRule.mayStillRun(state, old));
+  }
+
+  private Stream<Task> earlier() {
+    return task.serviceId().stream()
+        .flatMap(service -> state.tasksIn(service, task.slot()).stream())
+        .filter(old -> !old.id().equals(task.id()));
+  }
+}

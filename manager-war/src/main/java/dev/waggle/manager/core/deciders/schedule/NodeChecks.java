@@ -1,0 +1,90 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.spec.Resources;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The scheduler's filters, for whoever explains many specs against one state: what the tasks of a
+ * node hold is read once for all of them. Confined to one thread.
+ */
+public final class NodeChecks {
+  private final ClusterState state;
+  private final Predicate<NodeId> takesTasks;
+  private final Map<NodeId, NodeView> views = new HashMap<>();
+
+  /** What a user can do about a refusal depends on this. */
+  public enum Cause {
+    UNAVAILABLE,
+    RESOURCES,
+    CONSTRAINTS,
+    PLATFORM,
+    HOST_PORT,
+    MAX_REPLICAS,
+    OTHER
+  }
+
+  /**
+   * The first filter that refuses a node.
+   *
+   * @param detail what was asked for and what there is; worded only for nodes that are shown
+   */
+  public record Refused(Node node, Cause cause, Supplier<String> detail) {}
+
+  /**
+   * @param takesTasks whether the node has a session and is ready by its own word
+   */
+  public NodeChecks(ClusterState state, Predicate<NodeId> takesTasks) {
+    this.state = state;
+    this.takesTasks = takesTasks;
+  }
+
+  /** Tells of each node why it would not take one more task of the spec. */
+  public Function<Node, Optional<Refused>> of(RetainedSpec spec) {
+    Demand demand = Demand.of(state, spec);
+    return node -> {
+      NodeView view = view(node);
+      return Pipeline.refusal(view, demand)
+          .map(
+              filter ->
+                  new Refused(
+                      node,
+                      cause(filter),
+                      () ->
+                          filter.hint(view, demand).orElseGet(() -> filter.detail(view, demand))));
+    };
+  }
+
+  /** The CPU and memory that the node's tasks have not reserved; may be below zero. */
+  public Resources free(Node node) {
+    FreeResources free = view(node).free();
+    return Resources.of(free.nanoCpus(), free.memoryBytes());
+  }
+
+  private NodeView view(Node node) {
+    return views.computeIfAbsent(node.id(), id -> new NodeView(state, node, takesTasks.test(id)));
+  }
+
+  private static Cause cause(PlacementFilter filter) {
+    if (filter instanceof ReadyFilter) {
+      return Cause.UNAVAILABLE;
+    } else if (filter instanceof ResourceFilter) {
+      return Cause.RESOURCES;
+    } else if (filter instanceof ConstraintFilter) {
+      return Cause.CONSTRAINTS;
+    } else if (filter instanceof PlatformFilter) {
+      return Cause.PLATFORM;
+    } else if (filter instanceof HostPortFilter) {
+      return Cause.HOST_PORT;
+    }
+    return filter instanceof MaxReplicasFilter ? Cause.MAX_REPLICAS : Cause.OTHER;
+  }
+}

@@ -1,0 +1,184 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataGroup;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Finds the node for tasks whose volumes are pinned, one task at a time. */
+final class PinnedPlacement {
+  private final ClusterState state;
+  private final VolumePins pins;
+  private final Function<Node, NodeView> views;
+  private Optional<VolumePins> inUse = Optional.empty();
+
+  PinnedPlacement(ClusterState state, Function<Node, NodeView> views) {
+    this.state = state;
+    this.pins = VolumePins.of(state);
+    this.views = views;
+  }
+
+  boolean isTied(Task task) {
+    return !pins.ties(task).isEmpty();
+  }
+
+  /**
+   * Returns why the task waits, if it does.
+   *
+   * @param ranked for a task whose data has no node yet
+   */
+  Optional<String> place(
+      Task task,
+      RefusalMemory.Group group,
+      Supplier<SpreadRanker.Branch> ranked,
+      Consumer<NodeView> assign) {
+    Optional<String> unknown = DataSearch.whyWaits(state, pins, task);
+    if (unknown.isPresent()) {
+      return unknown;
+    }
+    List<LocalData> own = pins.ties(task);
+    List<String> obstacles = new ArrayList<>();
+    Predicate<NodeView> take =
+        view -> {
+          Optional<String> elsewhere = pins.refusal(own, view.node());
+          if (elsewhere.isEmpty() && group.ask(view).isPresent()) {
+            return false;
+          }
+          Optional<String> obstacle = elsewhere.or(() -> stillUsed(task, own, view.node()));
+          if (obstacle.isPresent()) {
+            obstacles.add(obstacle.get());
+            return false;
+          }
+          pins.take(own, view.node());
+          assign.accept(view);
+          return true;
+        };
+    DataGroup together = DataSearch.groupOf(state, pins, task);
+    VolumePins known =
+        together.data().stream().anyMatch(data -> pins.holder(data).isPresent()) ? pins : inUse();
+    for (LocalData data : together.data()) {
+      NodeView holder = known.holder(data).map(views).orElse(null);
+      if (holder != null) {
+        return take.test(holder)
+            ? Optional.empty()
+            : Optional.of(
+                VolumePins.has(holder.node(), data)
+                    + (obstacles.isEmpty() ? whyNot(holder, group) : ", but " + obstacles.get(0)));
+      }
+    }
+    Predicate<NodeView> suitsAll = suitsAll(together, group, obstacles);
+    return ranked.get().place(candidate -> suitsAll.and(take).test(candidate.view()))
+        ? Optional.empty()
+        : Optional.of(obstacles.stream().findFirst().orElseGet(group::tell));
+  }
+
+  /** The first task chooses for all services that share its data: if it can, a node for each. */
+  private Predicate<NodeView> suitsAll(
+      DataGroup together, RefusalMemory.Group group, List<String> obstacles) {
+    if (together.services().size() <= 1) {
+      return any -> true;
+    }
+    List<Demand> demands =
+        together.services().stream()
+            .flatMap(
+                service ->
+                    state
+                        .specsOf(service.id())
+                        .filter(spec -> spec.specVersion() == service.bookkeeping().specVersion()))
+            .map(spec -> Demand.of(state, spec))
+            .toList();
+    Predicate<Node> allowed = together.allowed();
+    Predicate<NodeView> takesEach =
+        view ->
+            allowed.test(view.node())
+                && demands.stream().allMatch(demand -> Pipeline.refusal(view, demand).isEmpty());
+    if (state.nodes().stream().map(views).anyMatch(takesEach)) {
+      return takesEach;
+    }
+
+    return view -> {
+      boolean excluded = group.ask(view).isEmpty() && !allowed.test(view.node());
+      if (excluded) {
+        obstacles.add(
+            "no suitable node meets the constraints of %s, which share their data"
+                .formatted(Words.names(together.services().stream().map(Service::name).toList())));
+      }
+      return !excluded;
+    };
+  }
+
+  private VolumePins inUse() {
+    inUse = inUse.or(() -> Optional.of(pins.inUse()));
+    return inUse.orElseThrow();
+  }
+
+  /**
+   * Nobody waits for the end of a task on a lost node, or of a removed service, but this one must.
+   */
+  private Optional<String> stillUsed(Task task, List<LocalData> data, Node node) {
+    return state.tasksOn(node.id()).stream()
+        .filter(old -> RestartRule.mayStillRun(state, old) && precedes(old, task))
+        .filter(
+            old ->
+                data.stream().anyMatch(new TaskData(state, old)::mounts) || isUnreported(old, task))
+        .findFirst()
+        .map(old -> "an earlier task still uses it");
+  }
+
+  /** It may have the slot's anonymous volumes, and not have said so yet. */
+  private boolean isUnreported(Task old, Task task) {
+    return old.state().isBefore(TaskState.RUNNING)
+        && old.slot() == task.slot()
+        && state
+            .specOf(old)
+            .map(RetainedSpec::serviceName)
+            .equals(state.specOf(task).map(RetainedSpec::serviceName));
+  }
+
+  private boolean precedes(Task old, Task task) {
+    TaskData earlier = new TaskData(state, old);
+    if (!old.serviceId().equals(task.serviceId())) {
+      return earlier.service().isEmpty();
+    }
+    if (old.slot() != task.slot()) {
+      return !DesiredState.isWanted(old)
+          && earlier.service().filter(own -> VolumePins.isSingle(own.spec())).isPresent();
+    }
+    // A task that is only prepared waits for its slot later, before it starts.
+    return DesiredState.isWanted(old)
+        ? earlier.isSoleWriter()
+        : task.desiredState() != TaskState.READY;
+  }
+
+  private static String whyNot(NodeView holder, RefusalMemory.Group group) {
+    PlacementFilter filter = group.ask(holder).orElseThrow();
+    if (!(filter instanceof ReadyFilter)) {
+      return ", but: " + filter.explain(1);
+    }
+    return holder.node().status().state() == NodeState.DOWN
+        ? " and is Down"
+        : switch (holder.node().spec().availabilityOrDefault()) {
+          case DRAIN -> " and is drained";
+          case PAUSE -> " and is paused";
+          case ACTIVE -> " and is not ready";
+        };
+  }
+}

@@ -1,0 +1,68 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.object.node.PluginDescription;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The node's engine has the plugins for the task's volumes, networks and log. A node that has not
+ * described its engine passes; one that lists no log plugin at all passes for every log.
+ */
+final class PluginFilter implements PlacementFilter {
+  /** The local drivers to which an agent attaches a task; what an engine lists beyond is moot. */
+  private static final Set<String> ATTACHABLE =
+      Set.of("bridge", "host", "null", "macvlan", "ipvlan");
+
+  @Override
+  public boolean accepts(NodeView view, Demand demand) {
+    return demand.plugins().stream().allMatch(need -> isMet(view, need));
+  }
+
+  /** Every engine lists {@code overlay}; only the agent's own report says that it carries ours. */
+  private static boolean isMet(NodeView view, PluginNeed need) {
+    if (need.equals(new PluginNeed(PluginNeed.NETWORK, PluginNeed.OVERLAY))) {
+      return view.reported().filter(NodeNetwork.Reported::carries).isPresent();
+    }
+    return isAttachable(need)
+        && view.node().description().engine().plugins().map(list -> has(list, need)).orElse(true);
+  }
+
+  private static boolean isAttachable(PluginNeed need) {
+    return !need.type().equals(PluginNeed.NETWORK) || ATTACHABLE.contains(need.name());
+  }
+
+  private static boolean has(List<PluginDescription> plugins, PluginNeed need) {
+    boolean moot =
+        need.type().equals(PluginNeed.LOG)
+            && plugins.stream().noneMatch(plugin -> plugin.type().equals(PluginNeed.LOG));
+    return moot || plugins.stream().anyMatch(need::isMetBy);
+  }
+
+  @Override
+  public String name() {
+    return "plugins";
+  }
+
+  @Override
+  public String detail(NodeView view, Demand demand) {
+    return demand.plugins().stream()
+        .filter(need -> !isMet(view, need))
+        .map(need -> "no " + need.type() + " plugin " + need.name())
+        .collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public Optional<String> hint(NodeView view, Demand demand) {
+    return view.reported()
+        .filter(host -> !demand.overlays().isEmpty())
+        .flatMap(NodeNetwork.Reported::lack);
+  }
+
+  @Override
+  public String explain(long nodes) {
+    return PlacementFilter.counted(nodes, "missing plugin on 1 node", "missing plugin on %d nodes");
+  }
+}

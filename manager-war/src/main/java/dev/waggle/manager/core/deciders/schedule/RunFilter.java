@@ -1,0 +1,75 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.RunDevice;
+import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.spec.GenericResource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * What the options of {@link Label#RUN} ask of a node.
+ *
+ * @param counted the reason before the number of nodes
+ * @param lack what the options need and the node has not
+ */
+public record RunFilter(
+    String name, String counted, BiFunction<Node, RunOptions, Optional<String>> lack)
+    implements PlacementFilter {
+  static final RunFilter ABILITY =
+      new RunFilter("run options", Label.RUN.key() + " not supported", RunFilter::ability);
+  static final RunFilter CONSENT =
+      new RunFilter("consent", "no label " + RunOptions.CONSENT, RunFilter::consent);
+
+  /** Why no task with these policies may be on the node. */
+  public static Optional<String> refusal(Node node, Policies policies) {
+    return policies.run().flatMap(run -> ability(node, run).or(() -> consent(node, run)));
+  }
+
+  /** An older agent would start the container without the options. */
+  private static Optional<String> ability(Node node, RunOptions run) {
+    if (!node.supports(Feature.POLICIES)) {
+      return Optional.of("needs a newer Waggle on the node");
+    } else if (node.description().engine().runsProcesses()) {
+      return Optional.of("needs a Docker Engine on the node");
+    }
+    List<GenericResource> has = node.description().resources().genericOrEmpty();
+    return run.resourceKinds().stream()
+        // Whether it has the kind at all is a matter of resources.
+        .filter(kind -> has.stream().anyMatch(one -> one.resourceKind().equals(kind)))
+        .filter(kind -> RunDevice.names(kind, has).isEmpty())
+        .findFirst()
+        .map(kind -> "needs the generic resource " + kind + " with names, not as a number");
+  }
+
+  private static Optional<String> consent(Node node, RunOptions run) {
+    return run.areAllowedBy(node.spec())
+        ? Optional.empty()
+        : Optional.of("needs node label " + RunOptions.CONSENT);
+  }
+
+  @Override
+  public boolean accepts(NodeView view, Demand demand) {
+    return demand.run().isEmpty() || hint(view, demand).isEmpty();
+  }
+
+  @Override
+  public Optional<String> hint(NodeView view, Demand demand) {
+    return demand.run().flatMap(run -> lack.apply(view.node(), run));
+  }
+
+  @Override
+  public String detail(NodeView view, Demand demand) {
+    return hint(view, demand).orElse("");
+  }
+
+  @Override
+  public String explain(long nodes) {
+    return counted + " on " + Words.count(nodes, "node");
+  }
+}

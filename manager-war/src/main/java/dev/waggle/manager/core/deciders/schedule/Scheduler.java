@@ -1,0 +1,116 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Binds tasks to nodes, once and for ever. Tasks of one spec form a group; the group whose oldest
+ * task has waited longest chooses first. A task for which there is no node says why, and is looked
+ * at again when it has changed, or a node answers otherwise than it did.
+ */
+public final class Scheduler implements Decider {
+  /** Attempts of a service that failed on a node make it the last choice for so long. */
+  public static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
+
+  /** Message of a task that waits for other services. It is stored, so it never changes. */
+  public static final String HELD = "pending start order";
+
+  /** How long the next node is waited for when one has come back. */
+  static final Duration NEXT_NODE = Duration.ofSeconds(5);
+
+  private final Predicate<NodeId> hasSession;
+  private final Predicate<ClusterState> isSettled;
+  private final RefusalMemory memory = new RefusalMemory();
+  private final FailureMemory failures;
+  private final Arrivals arrivals;
+
+  /**
+   * A scheduler.
+   *
+   * @param hasSession whether the node has a session with this leader in its term
+   * @param isSettled whether the agents had the time to open one: before that the first to come
+   *     would get all that others should share
+   */
+  public Scheduler(Predicate<NodeId> hasSession, Predicate<ClusterState> isSettled) {
+    this(hasSession, isSettled, new FailureMemory(), new Arrivals(NEXT_NODE));
+  }
+
+  Scheduler(
+      Predicate<NodeId> hasSession,
+      Predicate<ClusterState> isSettled,
+      FailureMemory failures,
+      Arrivals arrivals) {
+    this.hasSession = hasSession;
+    this.isSettled = isSettled;
+    this.failures = failures;
+    this.arrivals = arrivals;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    ClusterState state = draft.state();
+    failures.observe(draft, context.clusterMillis());
+    boolean settled = isSettled.test(state);
+    arrivals.observe(state, hasSession, settled, context.clusterMillis());
+    if (!state.hasUnassignedTasks()) {
+      memory.clear();
+      return;
+    }
+    SchedulingRound round =
+        new SchedulingRound(draft, context, hasSession, memory, failures, arrivals);
+    boolean all = round.mayDiffer();
+    List<WaitingTask> unassigned =
+        WaitingTask.longestFirst(all ? state.unassignedTasks() : round.due());
+    Map<WaitingTask.Origin, List<WaitingTask>> groups = new LinkedHashMap<>();
+    for (WaitingTask waiting : unassigned) {
+      switch (waiting.turn()) {
+        case END -> end(draft, context, waiting.task());
+        case CONFIRM -> round.confirm(waiting);
+        case PLACE ->
+            groups.computeIfAbsent(waiting.origin(), origin -> new ArrayList<>()).add(waiting);
+        case NOTHING -> {}
+      }
+    }
+    if (settled) {
+      groups.values().stream()
+          .sorted(Comparator.comparing(group -> group.get(0), WaitingTask.FIRST_OF_GROUP))
+          .forEach(round::place);
+    }
+    round.end(all, settled);
+  }
+
+  @Override
+  public long nextMillis() {
+    return arrivals.nextMillis();
+  }
+
+  public static boolean isHeld(Task task) {
+    return task.state().isBefore(TaskState.ASSIGNED)
+        && HELD.equals(task.status().message().orElse(""));
+  }
+
+  /** No agent was told of it, so nobody else can report its end. */
+  private static void end(Draft draft, DecisionContext context, Task task) {
+    draft.put(
+        Stamps.observed(
+            task,
+            task.status()
+                .withState(TaskState.SHUTDOWN)
+                .withTimestamp(context.wallClock())
+                .withoutErr(),
+            context));
+  }
+}

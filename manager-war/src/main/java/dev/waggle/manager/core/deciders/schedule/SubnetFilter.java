@@ -1,0 +1,39 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.manager.core.state.Overlay;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * No network of the task has addresses that the node's host needs for itself: those of its engine's
+ * networks, and in local mode or with an older version those of all its routes.
+ */
+final class SubnetFilter implements PlacementFilter {
+  @Override
+  public boolean accepts(NodeView view, Demand demand) {
+    return demand.overlays().isEmpty() || detail(view, demand).isEmpty();
+  }
+
+  @Override
+  public String name() {
+    return "subnets";
+  }
+
+  @Override
+  public String detail(NodeView view, Demand demand) {
+    return demand.overlays().stream()
+        .filter(overlay -> view.reported().filter(host -> host.uses(overlay.subnet())).isPresent())
+        .map(Overlay::clash)
+        .collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public Optional<String> hint(NodeView view, Demand demand) {
+    return Optional.of(detail(view, demand));
+  }
+
+  @Override
+  public String explain(long nodes) {
+    return PlacementFilter.counted(nodes, "subnet in use on 1 node", "subnet in use on %d nodes");
+  }
+}

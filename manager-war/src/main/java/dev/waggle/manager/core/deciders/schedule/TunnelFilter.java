@@ -1,0 +1,42 @@
+package dev.waggle.manager.core.deciders.schedule;
+
+import dev.waggle.manager.core.state.Overlay;
+import java.util.stream.Collectors;
+
+/**
+ * An encrypted network needs the node's tunnel, but in local mode, where nothing leaves the
+ * machine.
+ */
+final class TunnelFilter implements PlacementFilter {
+  @Override
+  public boolean accepts(NodeView view, Demand demand) {
+    return demand.overlays().isEmpty()
+        || demand.overlays().stream().noneMatch(Overlay::isEncrypted)
+        || view.reported().filter(host -> host.local() || host.tunnelKey().isPresent()).isPresent();
+  }
+
+  @Override
+  public String name() {
+    return "encryption";
+  }
+
+  @Override
+  public String detail(NodeView view, Demand demand) {
+    return demand.overlays().stream()
+        .filter(Overlay::isEncrypted)
+        .map(
+            overlay ->
+                "network "
+                    + overlay.network().name()
+                    + " is encrypted, and this node has no WireGuard")
+        .collect(Collectors.joining(", "));
+  }
+
+  @Override
+  public String explain(long nodes) {
+    return PlacementFilter.counted(
+        nodes,
+        "no WireGuard for an encrypted network on 1 node",
+        "no WireGuard for an encrypted network on %d nodes");
+  }
+}

@@ -1,0 +1,82 @@
+package dev.waggle.manager.core.deciders.stack;
+
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.lookup.PayloadReferences;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.StackPlan.Action;
+import dev.waggle.model.stack.StackPlan.Change;
+import dev.waggle.model.stack.StackPlan.Field;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** How a stack's services differ from its newest revision. It is shown, and never mended. */
+public final class Drift {
+  private Drift() {}
+
+  public static List<Change> of(Stack stack, StackRevision revision) {
+    SortedMap<String, Change> drift = new TreeMap<>();
+    stack
+        .services()
+        .forEach(
+            service ->
+                drift.put(
+                    service.name(),
+                    new Change("service", service.name(), Action.CREATE, List.of())));
+    for (ServiceSpec stored : revision.content().services()) {
+      String name = stored.nameOrEmpty();
+      drift.put(
+          name,
+          stack
+              .service(name)
+              .map(
+                  service ->
+                      new Change("service", name, Action.UPDATE, fields(stack, stored, service)))
+              .orElse(new Change("service", name, Action.REMOVE, List.of())));
+    }
+    return drift.values().stream()
+        .filter(change -> change.action() != Action.UPDATE || !change.fields().isEmpty())
+        .toList();
+  }
+
+  /** Without the services that went back by themselves when the revision failed. */
+  public static List<Change> byOthers(Stack stack, StackRevision revision) {
+    return of(stack, revision).stream()
+        .filter(
+            change ->
+                revision.hasConverged()
+                    || stack.service(change.name()).filter(UpdateFailure::wasRolledBack).isEmpty())
+        .toList();
+  }
+
+  public static boolean isBeyondScaling(Change change) {
+    return change.action() != Action.UPDATE || StackFields.isBeyondScaling(change.fields());
+  }
+
+  private static List<Field> fields(Stack stack, ServiceSpec stored, Service service) {
+    ServiceSpec running = PayloadReferences.withIdsAsIn(stored, stack.declared(service));
+    return stored.equals(running) ? List.of() : StackFields.coarse(stored, running);
+  }
+
+  /** For the client that has just written the service by Docker's API. */
+  public static List<String> warning(ClusterState state, Service service) {
+    if (service.stack().isEmpty()) {
+      return List.of();
+    }
+    Stack stack = new Stack(state, service.stack().orElseThrow());
+    return stack.newest().stream()
+        .flatMap(revision -> revision.content().services().stream())
+        .filter(stored -> stored.nameOrEmpty().equals(service.name()))
+        .map(stored -> fields(stack, stored, service).stream().map(Field::name).toList())
+        .filter(names -> !names.isEmpty())
+        .map(
+            names ->
+                "%s now differs from revision %s of its stack in %s: the next \"waggle stack deploy\" sets what the file says"
+                    .formatted(service.name(), stack.number(), Words.names(names)))
+        .toList();
+  }
+}

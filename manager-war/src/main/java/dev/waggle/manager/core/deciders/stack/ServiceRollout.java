@@ -1,0 +1,328 @@
+package dev.waggle.manager.core.deciders.stack;
+
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.policy.RoomlessSlots;
+import dev.waggle.manager.core.deciders.reap.TaskReaper;
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
+import dev.waggle.manager.core.deciders.restart.Failing;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.deciders.update.UpdateRetry;
+import dev.waggle.manager.core.deciders.update.UpdateRules;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.constraint.ConstraintMatcher;
+import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackStatus.Part;
+import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.Failures;
+import dev.waggle.model.task.TaskState;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * How far a service is on the way to its own spec. Viewers read the texts.
+ *
+ * @param sinceMillis only failures from then on count against a slot that is still tried
+ */
+public record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
+
+  /** A task from before the revision may be in a crash loop, too. It is watched only briefly. */
+  private static final long OLD_TASK_MILLIS = 10_000;
+
+  private static final Comparator<Task> BY_AGE =
+      Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
+          .thenComparing(Task::id);
+
+  public Part part() {
+    if (service.cron().isPresent() || service.isRunClosed()) {
+      return part(
+          Rollout.CONVERGED,
+          0,
+          0,
+          service.cron().isPresent() ? "runs by its schedule" : "not run by a rollback");
+    }
+    Collection<List<Task>> slots = slots();
+    long wanted =
+        Place.isOnNodes(service)
+            ? JobProgress.openNodes(state, service).size()
+            : service.spec().modeOrDefault().wantedTasks();
+    long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
+    // An update stays paused for ever, also if its last task came up at the second attempt.
+    if (UpdateFailure.hasPaused(service) && (ready < wanted || !isCalm())) {
+      return part(Rollout.FAILED, ready, wanted, updateMessage());
+    }
+    if (service.hold().isPresent() || service.bookkeeping().updateRun().isPresent()) {
+      return part(
+          Rollout.PROGRESSING, ready, wanted, waiting(slots).orElseGet(this::updateMessage));
+    }
+    if (wanted == 0 && Place.isOnNodes(service)) {
+      return withoutNodes();
+    }
+    Optional<Part> looping =
+        service.spec().isJob() ? Optional.empty() : looping(slots, ready, wanted);
+    if (looping.isPresent()) {
+      return looping.get();
+    }
+    if (ready + RoomlessSlots.of(state, service).size() >= wanted) {
+      return part(Rollout.CONVERGED, ready, wanted, "");
+    }
+    return slots.stream()
+        .filter(slot -> !isReady(slot))
+        .flatMap(slot -> failure(slot).stream())
+        .findFirst()
+        .map(
+            task ->
+                part(
+                    Rollout.FAILED,
+                    ready,
+                    wanted,
+                    UpdateFailure.ofTask(state, task)
+                        + (hasFailed(task)
+                            ? ""
+                            : " was stopped, and its restart policy allows no other")))
+        .orElseGet(() -> part(Rollout.PROGRESSING, ready, wanted, waiting(slots).orElse("")));
+  }
+
+  /** A service that keeps failing has not converged in the moments in which its tasks run. */
+  private Optional<Part> looping(Collection<List<Task>> slots, long ready, long wanted) {
+    List<Task> tasks =
+        slots.stream()
+            .flatMap(List::stream)
+            .filter(task -> CrashLoop.of(state, task).isPresent())
+            .toList();
+    Failing failing =
+        Failing.of(tasks.stream().flatMap(task -> CrashLoop.of(state, task).stream()).toList())
+            .orElse(null);
+    if (failing == null) {
+      return Optional.empty();
+    }
+    Task newest = Collections.max(tasks, BY_AGE);
+    String text = failing.text(wanted, Texts.inheritedError(newest));
+    boolean inRollout = TaskReaper.isInRollout(state, newest);
+    if (slots.stream().anyMatch(slot -> hasFailedTooOften(slot, inRollout))) {
+      return Optional.of(part(Rollout.FAILED, ready, wanted, text));
+    }
+    boolean allRun = ready + RoomlessSlots.of(state, service).size() >= wanted;
+    if (allRun && !inRollout) {
+      return Optional.of(part(Rollout.PROGRESSING, ready, wanted, text + Part.RUNS_AGAIN));
+    }
+    // A rollout does not wait for the end of a loop from before it.
+    boolean passes = allRun && newest.bookkeeping().createdAtMillis() < sinceMillis;
+    return Optional.of(part(passes ? Rollout.CONVERGED : Rollout.PROGRESSING, ready, wanted, text));
+  }
+
+  /** A rollout counts only its own failures, and only those count against a task that runs. */
+  private boolean hasFailedTooOften(List<Task> slot, boolean inRollout) {
+    long count = CrashLoop.of(state, slot.get(slot.size() - 1)).map(Failures::count).orElse(0L);
+    return isReady(slot)
+        ? inRollout && count > 0 && failure(slot).isPresent()
+        : (!inRollout && count >= Rollout.ATTEMPTS) || failure(slot).isPresent();
+  }
+
+  /** Whether no task has failed since the revision, and no dependency is awaited. */
+  public boolean isCalm() {
+    return service.hold().isEmpty()
+        && lastFailed()
+            .filter(task -> task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
+            .isEmpty();
+  }
+
+  /**
+   * A global service without a node is fine, unless this deploy took its nodes, or they are Down.
+   */
+  private Part withoutNodes() {
+    List<String> down =
+        ConstraintParser.parseAll(
+                service.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty())
+            .stream()
+            .flatMap(
+                constraints ->
+                    state.nodes().stream()
+                        .filter(
+                            node ->
+                                NodeStanding.isLost(state, node.id())
+                                    && ConstraintMatcher.matches(node, constraints)))
+            .map(Node::displayName)
+            .toList();
+    if (!down.isEmpty()) {
+      return part(
+          Rollout.PROGRESSING, 0, 0, "only nodes that are Down suit it: " + Words.names(down));
+    }
+    boolean emptied =
+        state.tasksOf(service.id()).stream()
+            .anyMatch(
+                task ->
+                    task.bookkeeping()
+                        .desiredShutdownAtMillis()
+                        .equals(OptionalLong.of(sinceMillis)));
+    return part(emptied ? Rollout.FAILED : Rollout.CONVERGED, 0, 0, "no node suits it");
+  }
+
+  Part part(Rollout rollout, long ready, long wanted, String text) {
+    return new Part(
+        service.key(),
+        service.name(),
+        rollout,
+        ready,
+        wanted,
+        ExitWords.plain(text),
+        rollout == Rollout.FAILED && service.hold().isEmpty()
+            ? lastFailed().map(Task::key)
+            : Optional.empty());
+  }
+
+  String updateMessage() {
+    return service
+        .updateStatus()
+        .map(status -> TaskErrors.withoutTemplates(status.message()))
+        .orElse("");
+  }
+
+  /** When the last new task will have run as long as an update would watch it. */
+  long steadyAtMillis() {
+    long monitor = UpdateRules.of(service).monitorMillis();
+    return state.tasksOf(service.id()).stream()
+        .filter(
+            task ->
+                task.state() == TaskState.RUNNING
+                    && task.desiredState() == TaskState.RUNNING
+                    && task.bookkeeping().trial().isEmpty())
+        .mapToLong(
+            task -> {
+              long millis = task.bookkeeping().statusAppliedAtMillis();
+              long watch = millis >= sinceMillis ? monitor : Math.min(monitor, OLD_TASK_MILLIS);
+              long least =
+                  CrashLoop.of(state, task).isPresent() ? Failures.SHORTEST_STEADY_MILLIS : 0;
+              return millis + Math.max(watch, least);
+            })
+        .max()
+        .orElse(0);
+  }
+
+  /** The attempts with the current spec, oldest first. */
+  private Collection<List<Task>> slots() {
+    Set<NodeId> open =
+        Place.isOnNodes(service) ? Set.copyOf(JobProgress.openNodes(state, service)) : Set.of();
+    return Place.group(
+            service,
+            state.tasksOf(service.id()).stream()
+                .filter(
+                    task ->
+                        task.desiredState() != TaskState.REMOVE
+                            && DesiredState.isOfThisRun(service, task))
+                .filter(task -> service.spec().isJob() || !TaskDirt.isDirty(state, service, task))
+                .filter(
+                    task ->
+                        !Place.isOnNodes(service)
+                            || task.nodeId().filter(open::contains).isPresent())
+                .sorted(BY_AGE)
+                .toList())
+        .values();
+  }
+
+  private boolean isReady(List<Task> slot) {
+    if (service.spec().isJob()) {
+      return slot.stream().anyMatch(DesiredState::isReached);
+    }
+    return slot.stream()
+            .anyMatch(task -> task.state() == TaskState.RUNNING && DesiredState.isWanted(task))
+        || slot.stream()
+            .filter(task -> task.state().isTerminal())
+            .max(BY_AGE)
+            .filter(this::isDone)
+            .isPresent();
+  }
+
+  private boolean isDone(Task task) {
+    return (UpdateFailure.hasPaused(service)
+            ? UpdateRetry.isDone(state, task)
+            : RestartRule.hasCompletedAsIntended(state, task))
+        || (task.state() == TaskState.COMPLETE
+            && RestartRule.hasEndedByItself(task)
+            && service
+                    .spec()
+                    .taskTemplateOrEmpty()
+                    .restartOrDefault()
+                    .delayOrDefault()
+                    .compareTo(CrashLoop.PERIODIC)
+                >= 0);
+  }
+
+  private boolean hasFailed(Task task) {
+    return RestartRule.hasEndedByItself(task) && !DesiredState.isReached(task) && !isDone(task);
+  }
+
+  /** A slot has failed if it is given up, or after three attempts. A job may ask for more. */
+  private Optional<Task> failure(List<Task> slot) {
+    Task last = slot.get(slot.size() - 1);
+    if (!DesiredState.isWanted(last)
+        && (last.state().isTerminal()
+            || last.nodeId().filter(node -> NodeStanding.isLost(state, node)).isPresent())) {
+      return Optional.of(last)
+          .filter(
+              task ->
+                  hasFailed(task)
+                      || !new RestartRule().mayRestart(state, task, slot, state.clusterMillis()));
+    }
+    List<Task> failed =
+        slot.stream()
+            .filter(
+                task ->
+                    hasFailed(task) && task.bookkeeping().statusAppliedAtMillis() >= sinceMillis)
+            .toList();
+    boolean mayYetComplete =
+        service.spec().isJob() && failed.size() <= RestartRule.maxAttempts(state, last);
+    return failed.stream()
+        .max(BY_AGE)
+        .filter(any -> failed.size() >= Rollout.ATTEMPTS && !mayYetComplete);
+  }
+
+  private Optional<Task> lastFailed() {
+    return state.tasksOf(service.id()).stream().filter(this::hasFailed).max(BY_AGE);
+  }
+
+  /** Why the first task has no node or no data, or the failure that is being retried. */
+  private Optional<String> waiting(Collection<List<Task>> slots) {
+    List<Task> tasks = slots.stream().filter(slot -> !isReady(slot)).flatMap(List::stream).toList();
+    return tasks.stream()
+        .filter(task -> task.state().isBefore(TaskState.ASSIGNED) || DataAdvice.isHeldByNode(task))
+        .filter(DesiredState::isWanted)
+        .flatMap(
+            task ->
+                task
+                    .status()
+                    .err()
+                    .map(
+                        err ->
+                            state
+                                .specOf(task)
+                                .map(spec -> TaskErrors.hidden(task, err, spec))
+                                .orElse(err))
+                    .stream())
+        .findFirst()
+        .or(
+            () ->
+                tasks.stream()
+                    .filter(this::hasFailed)
+                    .max(BY_AGE)
+                    .map(task -> "restarting after " + UpdateFailure.ofTask(state, task)));
+  }
+}

@@ -1,0 +1,236 @@
+package dev.waggle.manager.core.deciders.stack;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.manager.core.state.lookup.PayloadReferences;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.ProjectPaths;
+import dev.waggle.model.stack.RemovedStack;
+import dev.waggle.model.stack.StackContent;
+import dev.waggle.model.stack.StackMemory;
+import dev.waggle.model.stack.StackName;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The objects that carry a stack's label, and its revisions. */
+public record Stack(ClusterState state, String name) {
+  /** The stack, which need not exist. */
+  public static Verdict<Stack> named(ClusterState state, String name) {
+    return StackName.fault(name)
+        .map(why -> Verdict.<Stack>refused(Rejection.badParameter(why)))
+        .orElseGet(() -> Verdict.accepted(new Stack(state, name)));
+  }
+
+  public static Verdict<Stack> existing(ClusterState state, String name) {
+    return !state.hasStack(name)
+        ? Verdict.refused(Rejection.notFound("stack", Printable.cut(name, 63)))
+        : Verdict.accepted(new Stack(state, name));
+  }
+
+  /** In the order of their names. */
+  public List<Service> services() {
+    return state.servicesOfStack(name).stream()
+        .sorted(Comparator.comparing(Service::name))
+        .toList();
+  }
+
+  public Optional<Service> service(String called) {
+    return state
+        .serviceNamed(called)
+        .filter(found -> found.name().equals(called) && owns(found.spec().labelsOrEmpty()));
+  }
+
+  public boolean owns(Map<String, String> labels) {
+    return name.equals(labels.get(Labels.STACK));
+  }
+
+  /** Newest first. */
+  public List<StackRevision> revisions() {
+    return state.revisionsOf(name);
+  }
+
+  public Optional<StackRevision> newest() {
+    return revisions().stream().findFirst();
+  }
+
+  public long number() {
+    return newest().map(StackRevision::number).orElse(0L);
+  }
+
+  public Verdict<StackRevision> revision(long number) {
+    return state
+        .stackRevisions()
+        .get(StackRevision.key(name, number))
+        .map(Verdict::accepted)
+        .orElseGet(
+            () ->
+                Verdict.refused(
+                    new Rejection.ByEngine(
+                        Rejection.EngineKind.NOT_FOUND,
+                        "stack %s has no revision %s: \"waggle stack history %s\" lists those that are kept"
+                            .formatted(name, number, name))));
+  }
+
+  /**
+   * A stack without revisions is new or was removed, or {@code docker stack deploy} has made it.
+   */
+  public Dialect dialect() {
+    return newest()
+        .map(revision -> revision.summary().dialect())
+        .or(() -> removed().map(RemovedStack::dialect))
+        .orElse(state.hasStack(name) ? Dialect.DOCKER : Dialect.COMPOSE);
+  }
+
+  private Optional<RemovedStack> removed() {
+    return state.hasStack(name) ? Optional.empty() : RemovedStacks.named(state, name);
+  }
+
+  public StackMemory memory() {
+    return newest()
+        .map(Stack::memoryOf)
+        .or(() -> removed().map(RemovedStack::memory))
+        .orElse(StackMemory.NONE);
+  }
+
+  /** An older version has stored none: then all its binds may be relative to its directory. */
+  public static StackMemory memoryOf(StackRevision revision) {
+    return revision
+        .memory()
+        .orElseGet(
+            () -> {
+              Map<String, String> directories = new TreeMap<>();
+              revision
+                  .source()
+                  .flatMap(kept -> kept.source().directory())
+                  .ifPresent(
+                      directory ->
+                          revision.content().services().stream()
+                              .flatMap(spec -> DataClaims.mounted(spec, 1).stream())
+                              .filter(LocalData::isBind)
+                              .forEach(
+                                  bind ->
+                                      directories.put(
+                                          ProjectPaths.relative(directory, bind.source()),
+                                          directory)));
+              return StackMemory.NONE.withDirectories(directories);
+            });
+  }
+
+  public boolean isNew() {
+    return !state.hasStack(name) && removed().isEmpty();
+  }
+
+  /** Those of a deploy in that dialect that asks for none. */
+  public int rules(Dialect dialect) {
+
+    // The only manager runs this code, though it may not have reported its version yet.
+    boolean possible =
+        Features.isAvailable(state, Feature.LOCAL_DATA)
+            || state.nodes().stream().filter(Node::mayLead).count() == 1;
+    // An older worker would get no task, and new data would wait for its answer.
+    boolean upgraded =
+        state.nodes().stream()
+            .allMatch(
+                node ->
+                    node.supports(Feature.LOCAL_DATA) || node.status().state() != NodeState.READY);
+    return isNew() && possible && upgraded && dialect == Dialect.COMPOSE
+        ? StackMemory.DATA_STAYS
+        : memory().rules();
+  }
+
+  /** A service's name as its file has it. */
+  public String shortName(String service) {
+    return StackName.shortName(name, service);
+  }
+
+  /** What runs. */
+  public StackContent content() {
+    List<StackContent.Owned> payloads =
+        Stream.concat(owned(state.secrets()), owned(state.configs())).toList();
+    Set<String> own =
+        payloads.stream()
+            .map(payload -> payload.secret() + payload.name())
+            .collect(Collectors.toSet());
+    return new StackContent(
+        services().stream()
+            .map(
+                service ->
+                    PayloadReferences.withIdsOf(
+                        declared(service),
+                        called -> own.contains(true + called),
+                        called -> own.contains(false + called)))
+            .toList(),
+        networks(),
+        payloads);
+  }
+
+  public List<NetworkSpec> networks() {
+    return state.networks().stream()
+        .map(Network::spec)
+        .filter(spec -> owns(spec.labelsOrEmpty()))
+        .sorted(Comparator.comparing(NetworkSpec::nameOrEmpty))
+        .toList();
+  }
+
+  private <T extends StoredObject & PayloadObject<T>> Stream<StackContent.Owned> owned(
+      Table<?, T> all) {
+    return all.stream()
+        .filter(one -> !one.isSuperseded() && owns(one.spec().labelsOrEmpty()))
+        .map(
+            one ->
+                new StackContent.Owned(
+                    one instanceof Secret, one.name(), one.key(), one.spec().labelsOrEmpty()))
+        .sorted(Comparator.comparing(StackContent.Owned::name));
+  }
+
+  /** The spec as a file would say it: the count that the autoscaler has chosen is no part of it. */
+  ServiceSpec declared(Service service) {
+    ServiceSpec spec = withNames(service.spec());
+    return service
+        .policies()
+        .autoscale()
+        .map(policy -> policy.written(spec, policy.min()))
+        .orElse(spec);
+  }
+
+  /** The spec with its networks by name. */
+  public ServiceSpec withNames(ServiceSpec spec) {
+    return spec.withTaskTemplate(
+        spec.taskTemplate()
+            .map(
+                task ->
+                    task.withNetworks(
+                        task.networks().map(all -> all.stream().map(this::named).toList()))));
+  }
+
+  private NetworkAttachmentConfig named(NetworkAttachmentConfig config) {
+    return config.withTarget(
+        NetworkTargets.find(state, config).map(Network::name).or(config::target));
+  }
+}

@@ -1,0 +1,202 @@
+package dev.waggle.manager.core.deciders.stack;
+
+import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
+import dev.waggle.manager.core.deciders.text.SpecDifference;
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.stack.StackPlan.Action;
+import dev.waggle.model.stack.StackPlan.Field;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fields in which two specs of a service differ, however they are spelled. Entries of lists are
+ * named by their keys. A value is shown only where it cannot be a secret.
+ */
+public final class StackFields {
+  private static final int MOST = 50;
+
+  /** By the path that {@link SpecDifference} gives. */
+  private static final Map<String, Function<ServiceSpec, Map<String, ?>>> ENTRIES =
+      Map.of(
+          "Labels", ServiceSpec::labelsOrEmpty,
+          "ContainerLabels", spec -> container(spec).labels().orElse(Map.of()),
+          "Env",
+              spec ->
+                  keyed(
+                      container(spec).env(),
+                      text -> text.contains("=") ? text.substring(0, text.indexOf('=')) : "*"),
+          "Mounts", spec -> keyed(container(spec).mounts(), mount -> mount.target().orElse("")),
+          "Secrets", spec -> keyed(container(spec).secrets(), used -> used.secretName().orElse("")),
+          "Configs", spec -> keyed(container(spec).configs(), used -> used.configName().orElse("")),
+          "Networks",
+              spec ->
+                  keyed(spec.taskTemplateOrEmpty().networks(), used -> used.target().orElse("")),
+          "Ports",
+              spec -> keyed(spec.endpointSpec().flatMap(EndpointSpec::ports), StackFields::port));
+
+  private StackFields() {}
+
+  /** Without the keys of entries: viewers do not see the names of variables. */
+  static List<Field> coarse(ServiceSpec before, ServiceSpec after) {
+    return differing(comparable(before), comparable(after));
+  }
+
+  private static List<Field> differing(ServiceSpec was, ServiceSpec is) {
+    return SpecDifference.of(was, is, StackFields::capital).stream()
+        .map(StackFields::field)
+        .toList();
+  }
+
+  public static List<Field> of(ServiceSpec before, ServiceSpec after) {
+    ServiceSpec was = comparable(before);
+    ServiceSpec is = comparable(after);
+    List<Field> all =
+        differing(was, is).stream().flatMap(field -> entries(field, was, is)).toList();
+    return all.size() <= MOST
+        ? all
+        : Stream.concat(
+                all.stream().limit(MOST),
+                Stream.of(hidden((all.size() - MOST) + " more", Action.UPDATE)))
+            .toList();
+  }
+
+  /** What a new service is, at a glance. */
+  public static List<Field> ofNew(ServiceSpec spec) {
+    return List.of(
+        new Field("Image", Action.CREATE, Optional.empty(), container(spec).image()),
+        spec.isReplicated()
+            ? new Field(
+                "Replicas",
+                Action.CREATE,
+                Optional.empty(),
+                Optional.of(Long.toString(spec.replicas())))
+            : new Field(
+                "Mode",
+                Action.CREATE,
+                Optional.empty(),
+                Optional.of(spec.modeOrDefault().apiName())));
+  }
+
+  public static Field hidden(String name, Action action) {
+    return new Field(name, action, Optional.empty(), Optional.empty());
+  }
+
+  static boolean isBeyondScaling(List<Field> fields) {
+    return fields.stream().anyMatch(field -> !field.name().equals("Replicas"));
+  }
+
+  /** A restart is no difference. The platforms and the image's label follow from the image. */
+  private static ServiceSpec comparable(ServiceSpec spec) {
+    Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
+    labels.remove(Labels.STACK_IMAGE);
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    return spec.withLabels(Optional.of(labels))
+        .withEndpointSpec(
+            Optional.of(SpecEquivalence.canonical(spec.endpointSpec().orElse(EndpointSpec.EMPTY))))
+        .withTaskTemplate(
+            Optional.of(
+                SpecEquivalence.canonical(task)
+                    .withForceUpdate(Optional.empty())
+                    .withPlacement(task.placementOrDefault().withPlatforms(Optional.empty()))));
+  }
+
+  private static Field field(SpecDifference.Field found) {
+    String name =
+        found
+            .name()
+            .replace("ContainerSpec.Labels", "ContainerLabels")
+            .replace("NanoCpus", "CPUs")
+            .replace("MemoryBytes", "Memory")
+            .replace("DnsConfig", "DNSConfig")
+            .replaceAll("^TaskTemplate\\.|ContainerSpec\\.|EndpointSpec\\.(?=Ports)", "");
+    UnaryOperator<String> shown =
+        text ->
+            name.endsWith(".Memory")
+                ? Words.bytes(Long.parseLong(text))
+                : name.endsWith(".CPUs") ? Words.cpus(Long.parseLong(text)) : text;
+    return new Field(
+        name,
+        action(found.from().isPresent(), found.to().isPresent()),
+        found.from().map(shown),
+        found.to().map(shown));
+  }
+
+  private static Stream<Field> entries(Field whole, ServiceSpec before, ServiceSpec after) {
+    Function<ServiceSpec, Map<String, ?>> entries =
+        ENTRIES.getOrDefault(whole.name(), any -> Map.of());
+    Map<String, ?> was = entries.apply(before);
+    Map<String, ?> is = entries.apply(after);
+    List<Field> changed =
+        Stream.concat(was.keySet().stream(), is.keySet().stream())
+            .distinct()
+            .sorted()
+            .filter(key -> !Objects.equals(was.get(key), is.get(key)))
+            .map(
+                key ->
+                    new Field(
+                        whole.name() + "." + shown(whole, key),
+                        action(was.containsKey(key), is.containsKey(key)),
+                        source(was.get(key), is.get(key)),
+                        source(is.get(key), was.get(key))))
+            .toList();
+    return changed.isEmpty() ? Stream.of(whole) : changed.stream();
+  }
+
+  /** A mount with another source has other data, so the plan shows both. */
+  private static Optional<String> source(@Nullable Object entry, @Nullable Object other) {
+    return source(entry).filter(own -> source(other).filter(its -> !its.equals(own)).isPresent());
+  }
+
+  private static Optional<String> source(@Nullable Object entry) {
+    return entry instanceof List<?> all && all.get(0) instanceof Mount mount
+        ? mount.source().map(Printable::line)
+        : Optional.empty();
+  }
+
+  private static String shown(Field whole, String key) {
+    return Printable.cut(whole.name().matches("Env|.*Labels") ? Texts.key(key) : key, 100);
+  }
+
+  private static Action action(boolean was, boolean is) {
+    if (was == is) {
+      return Action.UPDATE;
+    }
+    return is ? Action.CREATE : Action.REMOVE;
+  }
+
+  private static <T> Map<String, List<T>> keyed(Optional<List<T>> list, Function<T, String> key) {
+    return list.orElse(List.of()).stream().collect(Collectors.groupingBy(key));
+  }
+
+  private static String port(PortConfig port) {
+    return port.publishedPort().map(number -> number + ":").orElse("")
+        + port.targetPortOrZero()
+        + "/"
+        + port.protocolOrDefault().apiName();
+  }
+
+  private static ContainerSpec container(ServiceSpec spec) {
+    return spec.taskTemplateOrEmpty().containerOrEmpty();
+  }
+
+  private static String capital(String name) {
+    return Character.toUpperCase(name.charAt(0)) + name.substring(1);
+  }
+}

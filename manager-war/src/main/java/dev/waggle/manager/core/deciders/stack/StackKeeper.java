@@ -1,0 +1,98 @@
+package dev.waggle.manager.core.deciders.stack;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.stack.Rollout;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Notes that a stack's newest revision has converged, and removes the revisions with the stack's
+ * last service: they hold its passwords.
+ */
+public final class StackKeeper implements Decider {
+  /** A check costs as much as the stack has tasks, so not each report gets one. */
+  private static final long PAUSE_MILLIS = 500;
+
+  private static final long TASKS_PER_MILLI = 10;
+
+  private final SortedMap<String, Long> dueMillis = new TreeMap<>();
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    RemovedStacks.addDockers(draft);
+    if (draft.state().stackRevisions().isEmpty()) {
+      dueMillis.clear();
+      return;
+    }
+    long now = context.clusterMillis();
+    for (String name : touched(draft)) {
+      List<StackRevision> revisions = draft.state().revisionsOf(name);
+      if (!draft.state().hasStack(name) && !revisions.isEmpty()) {
+        RemovedStacks.add(draft, new Stack(draft.state(), name));
+        revisions.forEach(draft::remove);
+      } else if (!revisions.isEmpty() && !revisions.get(0).hasConverged()) {
+        long tasks =
+            draft.state().servicesOfStack(name).stream()
+                .mapToLong(service -> draft.state().taskCountOf(service.id()))
+                .sum();
+        dueMillis.merge(name, now + Math.max(PAUSE_MILLIS, tasks / TASKS_PER_MILLI), Math::min);
+      }
+    }
+    List<String> due =
+        dueMillis.entrySet().stream()
+            .filter(at -> at.getValue() <= now)
+            .map(Map.Entry::getKey)
+            .toList();
+    for (String name : due) {
+      dueMillis.remove(name);
+      Stack stack = new Stack(draft.state(), name);
+      stack.newest().ifPresent(newest -> check(draft, stack, newest, now));
+    }
+  }
+
+  @Override
+  public long nextMillis() {
+    return dueMillis.values().stream().min(Long::compare).orElse(Long.MAX_VALUE);
+  }
+
+  private static Set<String> touched(Draft draft) {
+    Set<String> names = new TreeSet<>();
+    if (draft.isAboutEverything() || !draft.changedNodes().isEmpty()) {
+      draft.state().stackRevisions().forEach(revision -> names.add(revision.stack()));
+    }
+    Set<ServiceId> services = draft.dirtyServices();
+    services.addAll(draft.writtenServices());
+    for (ClusterState state : List.of(draft.base(), draft.state())) {
+      services.forEach(
+          id -> state.services().get(id).flatMap(Service::stack).ifPresent(names::add));
+    }
+    return names;
+  }
+
+  private void check(Draft draft, Stack stack, StackRevision newest, long nowMillis) {
+    List<ServiceRollout> services =
+        StackReport.awaited(newest)
+            .flatMap(name -> stack.service(name).stream())
+            .map(service -> new ServiceRollout(stack.state(), service, newest.createdMillis()))
+            .toList();
+    if (services.stream().allMatch(one -> one.part().state() == Rollout.CONVERGED)
+        && StackReport.status(stack).state() != Rollout.FAILED) {
+      long steady = services.stream().mapToLong(ServiceRollout::steadyAtMillis).max().orElse(0);
+      if (steady <= nowMillis) {
+        draft.put(newest.withState(Rollout.CONVERGED));
+      } else {
+        dueMillis.put(stack.name(), steady);
+      }
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package dev.waggle.manager.core.deciders.stack;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackPlan.Change;
+import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.stack.StackStatus.Part;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A stack's status and history, derived from its services. There is no pending state and no lock.
+ */
+public final class StackReport {
+  private StackReport() {}
+
+  /** It has converged only when {@link StackKeeper} has seen its tasks stay up. */
+  public static StackStatus status(Stack stack) {
+    List<Change> drift = stack.newest().map(newest -> Drift.of(stack, newest)).orElse(List.of());
+    List<Part> parts =
+        stack.newest().map(newest -> parts(stack, newest, drift)).orElseGet(() -> running(stack));
+    Rollout state = worst(parts);
+    boolean watched =
+        state == Rollout.CONVERGED
+            && stack.newest().filter(newest -> !newest.hasConverged()).isPresent();
+    return new StackStatus(
+        stack.name(),
+        stack.number(),
+        stack.dialect(),
+        watched ? Rollout.PROGRESSING : state,
+        parts,
+        drift);
+  }
+
+  /** Newest first. */
+  public static List<RevisionSummary> history(Stack stack) {
+    return stack.revisions().stream()
+        .map(StackRevision::summary)
+        .map(row -> row.withBy(Texts.withHostname(stack.state(), row.by())))
+        .map(
+            row ->
+                row.number() == stack.number() && row.state() != Rollout.CONVERGED
+                    ? row.withState(status(stack).state())
+                    : row)
+        .toList();
+  }
+
+  /** Each service against its own spec. */
+  public static List<Part> running(Stack stack) {
+    return stack.services().stream().map(service -> rollout(stack, service).part()).toList();
+  }
+
+  public static ServiceRollout rollout(Stack stack, Service service) {
+    return new ServiceRollout(
+        stack.state(), service, stack.newest().map(StackRevision::createdMillis).orElse(0L));
+  }
+
+  public static Rollout worst(List<Part> parts) {
+    return parts.stream().map(Part::state).max(Comparator.naturalOrder()).orElse(Rollout.CONVERGED);
+  }
+
+  /** The services for which a rollout waits. */
+  static Stream<String> awaited(StackRevision revision) {
+    return revision.content().services().stream()
+        .map(ServiceSpec::nameOrEmpty)
+        .filter(name -> !revision.leftOver().contains(name));
+  }
+
+  private static List<Part> parts(Stack stack, StackRevision revision, List<Change> drift) {
+    Set<String> departed =
+        drift.stream()
+            .filter(change -> !revision.hasConverged() && Drift.isBeyondScaling(change))
+            .map(Change::name)
+            .collect(Collectors.toSet());
+    return awaited(revision)
+        .flatMap(
+            name ->
+                departed.contains(name)
+                    ? Stream.of(departed(stack, name))
+                    : stack.service(name).map(service -> rollout(stack, service).part()).stream())
+        .toList();
+  }
+
+  /** The revision will never converge, however well the service runs. */
+  private static Part departed(Stack stack, String name) {
+    Service service = stack.service(name).orElse(null);
+    if (service == null) {
+      return new Part(
+          "", name, Rollout.FAILED, 0, 0, "it was removed" + Part.OVERTAKEN, Optional.empty());
+    }
+    ServiceRollout rollout = rollout(stack, service);
+    Part own = rollout.part();
+    return UpdateFailure.wasRolledBack(service) || UpdateFailure.hasPaused(service)
+        ? rollout.part(Rollout.FAILED, own.ready(), own.wanted(), rollout.updateMessage())
+        : new Part(
+            own.id(),
+            name,
+            Rollout.FAILED,
+            own.ready(),
+            own.wanted(),
+            "another client changed it" + Part.OVERTAKEN,
+            Optional.empty());
+  }
+}

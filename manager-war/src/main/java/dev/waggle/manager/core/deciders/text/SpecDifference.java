@@ -1,0 +1,108 @@
+package dev.waggle.manager.core.deciders.text;
+
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.spec.service.ServiceMode;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The fields in which two specs differ. It walks the records, so a new field needs no line here.
+ * Values are hidden unless they are numbers, or one of the texts that the history shows, too. A
+ * list or a map differs as a whole: nothing in it is named.
+ */
+public final class SpecDifference {
+  public static final String REPLICAS = "Replicas";
+  static final String IMAGE = "Image";
+  public static final String RESTART = "Restart";
+  public static final String AVAILABILITY = "Availability";
+
+  /** Short names, by the API's path; the texts that are shown are among them. */
+  private static final Map<String, String> WELL_KNOWN =
+      Map.of(
+          "Mode.Replicated.Replicas", REPLICAS,
+          "TaskTemplate.ContainerSpec.Image", IMAGE,
+          "TaskTemplate.ForceUpdate", RESTART,
+          "Availability", AVAILABILITY,
+          "Role", "Role");
+
+  private final UnaryOperator<String> apiName;
+  private final List<Field> fields = new ArrayList<>();
+
+  /** A field that differs; it has neither value if they are hidden. */
+  public record Field(String name, Optional<String> from, Optional<String> to) {}
+
+  private SpecDifference(UnaryOperator<String> apiName) {
+    this.apiName = apiName;
+  }
+
+  /**
+   * The fields, in the order of the spec.
+   *
+   * @param apiName the API's name of a record component
+   */
+  public static List<Field> of(Object before, Object after, UnaryOperator<String> apiName) {
+    SpecDifference difference = new SpecDifference(apiName);
+    difference.compare("", Optional.of(before), Optional.of(after));
+    return difference.fields;
+  }
+
+  private void compare(String path, Optional<?> before, Optional<?> after) {
+    if (before.equals(after)) {
+      return;
+    }
+    Object some = before.isPresent() ? before.get() : after.orElseThrow();
+    boolean sameType = after.stream().allMatch(other -> other.getClass() == some.getClass());
+    if (some instanceof Extra) {
+      if (!before
+          .map(Object.class::cast)
+          .orElse(Extra.NONE)
+          .equals(after.map(Object.class::cast).orElse(Extra.NONE))) {
+        fields.add(new Field(below(path, "*"), Optional.empty(), Optional.empty()));
+      }
+    } else if (some instanceof Record && sameType) {
+      String here =
+          some instanceof ServiceMode ? below(path, some.getClass().getSimpleName()) : path;
+      for (RecordComponent part : some.getClass().getRecordComponents()) {
+        compare(
+            part.getType() == Extra.class ? here : below(here, apiName.apply(part.getName())),
+            before.flatMap(whole -> read(part, whole)),
+            after.flatMap(whole -> read(part, whole)));
+      }
+    } else {
+      String name = WELL_KNOWN.getOrDefault(path, path);
+      boolean isNumber = some instanceof Number || some instanceof Duration;
+      boolean isShown = !name.equals(RESTART) && (isNumber || WELL_KNOWN.containsKey(path));
+      fields.add(
+          new Field(
+              name,
+              before.filter(value -> isShown).map(SpecDifference::text),
+              after.filter(value -> isShown).map(SpecDifference::text)));
+    }
+  }
+
+  private static String below(String path, String name) {
+    return path.isEmpty() ? name : path + "." + name;
+  }
+
+  private static Optional<?> read(RecordComponent part, Object whole) {
+    try {
+      Object value = part.getAccessor().invoke(whole);
+      return value instanceof Optional<?> optional ? optional : Optional.ofNullable(value);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("a spec with a part that is not public: " + part, e);
+    }
+  }
+
+  /** A duration as {@code docker} takes it: 1m30s. */
+  private static String text(Object value) {
+    return value instanceof Duration time
+        ? time.toString().substring("PT".length()).toLowerCase(Locale.ROOT)
+        : value.toString();
+  }
+}

@@ -1,0 +1,240 @@
+package dev.waggle.manager.core.deciders.text;
+
+import dev.waggle.dispatch.SecretValue;
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.Healthcheck;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.VolumeOptions;
+import dev.waggle.model.task.CheckOutput;
+import dev.waggle.model.task.Credentials;
+import dev.waggle.model.task.PayloadErrors;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Engines and templates quote what they could not use, and that may be a password. */
+public final class TaskErrors {
+  private static final String STACK = "com.docker.stack.namespace";
+  private static final String MORE = "…";
+
+  /** Shorter values, such as {@code true} or a port, are in errors by chance. */
+  private static final int SHORTEST_HIDDEN = 6;
+
+  /** How the errors of a spec's templates begin. */
+  private static final Pattern TEMPLATE =
+      Pattern.compile("expanding (env|mounts(?= failed)|hostname(?= failed))");
+
+  private static final Map<String, String> TEMPLATED =
+      Map.of("env", "an environment variable", "mounts", "a mount", "hostname", "the host name");
+
+  private static final Pattern SPACES = Pattern.compile(" +");
+  private static final Pattern ACTION = Pattern.compile("(?s)\\{\\{.*?(?:}}|$)");
+
+  /** A string as Go quotes it. A row may be cut before its end. */
+  private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.?)*+(?:\"|$)");
+
+  /** Go's {@code exec: "x": stat x: no such file} repeats the command without quotes. */
+  private static final Pattern STAT = Pattern.compile("(?s)(\": stat ).*(: [^:]*)$");
+
+  private static final Pattern ANY_VALUE = Pattern.compile("(?<=\\S)" + Credentials.VALUE);
+
+  /** So much of a value proves that it is quoted, also where the error is cut before its end. */
+  private static final int BEGINNING = 16;
+
+  private TaskErrors() {}
+
+  /** The message of a row of this type. That of a service may end in the error of a task. */
+  public static String unquoted(String type, String message) {
+    return switch (type) {
+      case "task" -> unquoted(message);
+      case "service" -> withoutTemplates(message);
+      default -> message;
+    };
+  }
+
+  /**
+   * A task's message without all that may be a value: quoted strings, what follows an equals sign,
+   * and mount options. It needs no spec, so it also cleans what earlier versions have recorded. A
+   * second call changes nothing.
+   */
+  public static String unquoted(String stored) {
+    String message = withoutTemplates(stored);
+    if (isPlain(message)) {
+      return message;
+    }
+    String text =
+        STAT.matcher(Credentials.withoutUnnamed(message)).replaceFirst("$1" + MORE + "$2");
+    text = QUOTED.matcher(text).replaceAll('"' + MORE + '"');
+    return ANY_VALUE.matcher(text).replaceAll("=" + MORE);
+  }
+
+  /**
+   * A template's error has its text escaped, and parts of it: no search would find those. Nor would
+   * it find what a secret driver quotes.
+   */
+  public static String withoutTemplates(String message) {
+    String text = PayloadErrors.withoutContent(SecretValue.withoutPluginWords(message));
+    Matcher template = TEMPLATE.matcher(text);
+    if (!template.find()) {
+      return text;
+    }
+    String status = text.substring(0, template.start());
+    return (status.isEmpty() ? "" : status.substring(0, status.indexOf(':') + 1) + " ")
+        + "the template in "
+        + TEMPLATED.get(template.group(1))
+        + " cannot be expanded";
+  }
+
+  /**
+   * Whether the text lacks what each pattern needs. Most messages do, and the patterns would take a
+   * fifth of the time to replay a log.
+   */
+  private static boolean isPlain(String text) {
+    return !text.contains("\"")
+        && !text.contains("=")
+        && !text.contains("@")
+        && !text.contains(", data: ");
+  }
+
+  /** The task's error for viewers, to be stored where it outlasts the task and its spec. */
+  public static String toKeep(ClusterState state, Task failed) {
+    String err = CheckOutput.without(failed.status().err().orElse(""));
+    return unquoted(state.specWithDefaultsOf(failed).map(spec -> hidden(err, spec)).orElse(err));
+  }
+
+  /** The leader words a held task's error. The dependency is a label's value, but no secret. */
+  public static String hidden(Task task, String error, RetainedSpec spec) {
+    // These texts name only services, nodes and data, and their commands must stay whole.
+    boolean isOwn =
+        Scheduler.isHeld(task)
+            || DataAdvice.isHeldByNode(task)
+            || task.dataHint().obstacle().equals(Optional.of(error));
+    return isOwn ? error : hidden(error, spec);
+  }
+
+  /** The error without the spec's variables, arguments, driver options and label values. */
+  public static String hidden(String error, RetainedSpec spec) {
+    List<String> values = values(spec);
+    String text = Printable.line(withoutTemplates(withSafeOutput(error, spec, values)));
+    for (String value : values) {
+      text = without(text, value);
+    }
+    if (isPlain(text)) {
+      return text;
+    }
+    text = Credentials.without(text);
+    return QUOTED
+        .matcher(text)
+        .replaceAll(quoted -> mayBeOfAValue(quoted.group(), values) ? '"' + MORE + '"' : "$0");
+  }
+
+  /** No search would find a value that the engine has escaped, or taken apart. */
+  private static boolean mayBeOfAValue(String quoted, List<String> values) {
+    String inner = quoted.replace("\"", "");
+    return inner.contains("\\")
+        || (inner.length() >= SHORTEST_HIDDEN && values.stream().anyMatch(v -> v.contains(inner)));
+  }
+
+  /**
+   * A health check may print a secret, and the task outlives that secret: no search could find it.
+   * A long output has lost its beginning, maybe in the middle of a value.
+   */
+  private static String withSafeOutput(String error, RetainedSpec spec, List<String> values) {
+    String output = CheckOutput.of(error);
+    ContainerSpec container = spec.taskTemplate().containerOrEmpty();
+    if (!output.isEmpty()
+        && !(container.secretsOrEmpty().isEmpty() && container.configsOrEmpty().isEmpty())) {
+      return CheckOutput.without(error) + "; docker service ps --no-trunc shows its output";
+    }
+    if (!output.startsWith(MORE)) {
+      return error;
+    }
+    String rest = output.substring(MORE.length());
+    for (int length = rest.length(); length >= SHORTEST_HIDDEN; length--) {
+      String end = rest.substring(0, length);
+      if (values.stream().anyMatch(value -> value.endsWith(end))) {
+        return CheckOutput.appended(CheckOutput.without(error), MORE + rest.substring(length));
+      }
+    }
+    return error;
+  }
+
+  private static String without(String text, String value) {
+    String beginning = value.substring(0, Math.min(BEGINNING, value.length()));
+    StringBuilder left = new StringBuilder();
+    int from = 0;
+    for (int at = text.indexOf(beginning); at >= 0; at = text.indexOf(beginning, from)) {
+      int same = beginning.length();
+      while (same < value.length()
+          && at + same < text.length()
+          && text.charAt(at + same) == value.charAt(same)) {
+        same++;
+      }
+      boolean quoted = same == value.length() || text.substring(at + same).equals(MORE);
+      left.append(text, from, quoted ? at : at + 1).append(quoted ? MORE : "");
+      from = quoted ? at + same : at + 1;
+    }
+    return left.append(text, from, text.length()).toString();
+  }
+
+  /** The longest first. */
+  private static List<String> values(RetainedSpec spec) {
+    ContainerSpec container = spec.taskTemplate().containerOrEmpty();
+    List<String> words =
+        Stream.of(
+                container.command(),
+                container.args(),
+                container.healthcheck().flatMap(Healthcheck::test))
+            .flatMap(list -> list.orElse(List.of()).stream())
+            .toList();
+    return Stream.of(
+            container.env().orElse(List.of()).stream().flatMap(TaskErrors::assigned),
+            words.stream(),
+            words.stream().flatMap(TaskErrors::assigned),
+            driverOptions(spec.taskTemplate()),
+            container.labels().orElse(Map.of()).values().stream(),
+            spec.serviceLabels().values().stream())
+        .flatMap(Function.identity())
+        // The engine gets a template expanded, and the leader stores each error as one line.
+        .flatMap(value -> Stream.concat(Stream.of(value), ACTION.splitAsStream(value)).distinct())
+        .map(Printable::line)
+        // A check's output has one space for many.
+        .flatMap(
+            value -> Stream.of(value, SPACES.matcher(value).replaceAll(" ").strip()).distinct())
+        .filter(value -> value.length() >= SHORTEST_HIDDEN)
+        .filter(value -> !container.imageOrEmpty().contains(value))
+        .filter(value -> !value.equals(spec.serviceLabels().get(STACK)))
+        .sorted(Comparator.comparingInt(String::length).reversed())
+        .toList();
+  }
+
+  /** An engine takes an option like {@code o=user=a,password=b} apart. */
+  private static Stream<String> driverOptions(TaskSpec task) {
+    Stream<Driver> ofVolumes =
+        task.containerOrEmpty().mountsOrEmpty().stream()
+            .flatMap(mount -> mount.volumeOptions().flatMap(VolumeOptions::driverConfig).stream());
+    return Stream.concat(task.logDriver().stream(), ofVolumes)
+        .flatMap(driver -> driver.options().orElse(Map.of()).values().stream())
+        .flatMap(
+            option ->
+                Stream.concat(
+                    Stream.of(option),
+                    Stream.of(option.split(",", -1)).flatMap(TaskErrors::assigned)));
+  }
+
+  private static Stream<String> assigned(String text) {
+    return text.contains("=") ? Stream.of(text.substring(text.indexOf('=') + 1)) : Stream.empty();
+  }
+}

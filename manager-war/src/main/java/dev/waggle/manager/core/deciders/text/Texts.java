@@ -1,0 +1,102 @@
+package dev.waggle.manager.core.deciders.text;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.task.CheckOutput;
+import dev.waggle.model.task.ExitWords;
+import dev.waggle.model.task.Failures;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Users' texts as views show them: short, and without what a viewer must not read. */
+public final class Texts {
+  static final int LONGEST = 200;
+
+  /** The reason stands at the end, behind an image's digest or in a health check's output. */
+  private static final int LONGEST_ERROR = 600;
+
+  public static final String STACK = "com.docker.stack.namespace";
+
+  private static final Pattern VALUE_IN_KEY = Pattern.compile("(?s)[:\\s].*");
+
+  private Texts() {}
+
+  public static String cut(String text) {
+    return Printable.cut(text, LONGEST);
+  }
+
+  public static String sentence(String text) {
+    return text.endsWith(".") || text.endsWith(Printable.MORE) ? text : text + ".";
+  }
+
+  /** The one label whose value is shown. */
+  public static Optional<String> stack(Map<String, String> labels) {
+    return Optional.ofNullable(labels.get(STACK)).filter(name -> !name.isEmpty()).map(Texts::cut);
+  }
+
+  /**
+   * The key of a variable or label. {@code NAME:value}, written for {@code NAME=value}, has its
+   * value in the key.
+   */
+  public static String key(String key) {
+    return VALUE_IN_KEY.matcher(key).replaceFirst(Printable.MORE);
+  }
+
+  /** The first names of a set of labels or variables, sorted. */
+  public static List<String> names(Stream<String> names, int most) {
+    return names.distinct().sorted().limit(most).map(Texts::cut).toList();
+  }
+
+  /** Without its digest, unless nothing else names it. */
+  public static String image(TaskSpec task) {
+    String image = task.containerOrEmpty().imageOrEmpty();
+    int digest = image.indexOf('@');
+    return cut(digest > 0 ? image.substring(0, digest) : image);
+  }
+
+  public static String name(Node node) {
+    return cut(node.displayName());
+  }
+
+  /** A task's error, without what it quotes of the spec. */
+  public static Optional<String> error(ClusterState state, Task task) {
+    return task.status()
+        .err()
+        .filter(text -> !text.isEmpty())
+        .map(
+            text ->
+                state
+                    .specWithDefaultsOf(task)
+                    .map(spec -> TaskErrors.hidden(task, text, spec))
+                    .orElseGet(() -> TaskErrors.unquoted(CheckOutput.without(text))))
+        .map(text -> Printable.cut(ExitWords.plain(text), LONGEST_ERROR));
+  }
+
+  /** The error of the task before it. */
+  public static Optional<String> inheritedError(Task task) {
+    return task.bookkeeping()
+        .failures()
+        .map(Failures::error)
+        .filter(text -> !text.isEmpty())
+        .map(ExitWords::plain);
+  }
+
+  public static String withHostname(ClusterState state, String actor) {
+    String by = Words.actor(actor);
+    int last = by.lastIndexOf(' ') + 1;
+    return Optional.of(by.substring(last))
+        .filter(Ids::isWellFormed)
+        .flatMap(id -> state.nodes().get(new NodeId(id)))
+        .map(node -> by.substring(0, last) + name(node))
+        .orElse(by);
+  }
+}

@@ -1,0 +1,138 @@
+package dev.waggle.manager.core.deciders.update;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.model.api.RegistryAuth;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.validation.ImageReference;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Registry credentials, as a client sent them, and the spec whose image they were for. Tokens
+ * expire, so a service that goes back takes the newest that suit its image.
+ */
+public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
+  private static final Pattern USER = Pattern.compile("(?i)\"username\"\\s*+:\\s*+\"([^\"]*+)");
+  private static final Pattern SECRET =
+      Pattern.compile("(?i)\"(?:password|auth|identitytoken|registrytoken)\"\\s*+:\\s*+\"[^\"]");
+  private static final Pattern PULL_FAILED =
+      Pattern.compile("(?s)No such image: (\\S+).*?: the pull failed: (.*)");
+  private static final Pattern REFUSED =
+      Pattern.compile("(?i)unauthorized|denied|forbidden|authenticat|authorization");
+
+  /** What separates the parts of an image's name, also in a URL. */
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("%\\p{XDigit}{2}|[^\\w.-]");
+
+  /** The same as {@link #forPrevious}, unless the registry has just refused the newest. */
+  static Optional<String> forPreviousAfter(Task failed, Service service) {
+    boolean refused = failed.status().err().filter(RegistryLogin::isRefusal).isPresent();
+    return previous(service)
+        .filter(older -> refused && older.isLoggedIn())
+        .flatMap(RegistryLogin::auth)
+        .or(() -> forPrevious(service));
+  }
+
+  /** The engine repeats the image's name, whole and in parts, and that may have any word. */
+  private static boolean isRefusal(String err) {
+    Matcher pull = PULL_FAILED.matcher(err);
+    if (!pull.matches()) {
+      return false;
+    }
+    List<String> name = BETWEEN_WORDS.splitAsStream(pull.group(1)).toList();
+    return BETWEEN_WORDS
+        .splitAsStream(pull.group(2))
+        .anyMatch(word -> !name.contains(word) && REFUSED.matcher(word).find());
+  }
+
+  /** The credentials for the service's previous spec; none without one. */
+  public static Optional<String> forPrevious(Service service) {
+    RegistryLogin current = current(service);
+    return previous(service).flatMap(older -> older.renewedBy(current));
+  }
+
+  /**
+   * The credentials for a spec that comes without any: the service's own, unless the image returns
+   * to the registry of the previous spec.
+   */
+  public static Optional<String> forNext(Service service, ServiceSpec next) {
+    RegistryLogin current = current(service);
+    return previous(service)
+        .filter(older -> older.isLoggedIn() && older.hasRegistryOf(next))
+        .filter(older -> !current.hasRegistryOf(next))
+        .orElse(current)
+        .auth();
+  }
+
+  /** The service's credentials for the registry of that spec. They go to no other. */
+  public static Optional<String> forRegistryOf(Service service, ServiceSpec next) {
+    return Stream.concat(Stream.of(current(service)), previous(service).stream())
+        .filter(login -> login.hasRegistryOf(next))
+        .findFirst()
+        .flatMap(RegistryLogin::auth);
+  }
+
+  private static RegistryLogin current(Service service) {
+    return new RegistryLogin(service.spec(), service.bookkeeping().registryAuth());
+  }
+
+  private static Optional<RegistryLogin> previous(Service service) {
+    return service
+        .previousSpec()
+        .map(spec -> new RegistryLogin(spec, service.bookkeeping().previousRegistryAuth()));
+  }
+
+  /**
+   * The newer credentials if they suit this image, else these. A password must not go to another
+   * registry, and another account may have no right to this repository.
+   */
+  Optional<String> renewedBy(RegistryLogin newer) {
+    boolean suits =
+        repository(spec).equals(repository(newer.spec))
+            || (hasRegistryOf(newer.spec) && (!isLoggedIn() || user().equals(newer.user())));
+    return suits && newer.isLoggedIn() ? newer.auth : auth;
+  }
+
+  private boolean hasRegistryOf(ServiceSpec other) {
+    return registry(spec).equals(registry(other));
+  }
+
+  private static String registry(ServiceSpec spec) {
+    return repository(spec).split("/", 2)[0];
+  }
+
+  private static String repository(ServiceSpec spec) {
+    String image = spec.taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+    return ImageReference.repository(image).orElse(image);
+  }
+
+  /** A client that is not logged in sends an object without a secret. */
+  private boolean isLoggedIn() {
+    String json = decoded();
+    return auth.filter(text -> !text.isBlank()).isPresent()
+        && (!json.startsWith("{") || SECRET.matcher(json).find());
+  }
+
+  private Optional<String> user() {
+    return USER.matcher(decoded()).results().findFirst().map(found -> found.group(1));
+  }
+
+  /** Empty for what is not Base64: the engine will judge that. */
+  private String decoded() {
+    try {
+      return new String(RegistryAuth.decode(auth.orElse("")), UTF_8);
+    } catch (IllegalArgumentException notBase64) {
+      return "";
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "RegistryLogin[" + repository(spec) + "]";
+  }
+}

@@ -1,0 +1,217 @@
+package dev.waggle.manager.core.deciders.update;
+
+import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
+import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.restart.Concerned;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.DirtyPlaces;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.spec.service.FailureAction;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * Replaces the tasks of changed services, a few slots at a time, watches the new ones, and pauses
+ * or goes back when too many fail. A run begins with the command that changes the spec and ends
+ * completed or paused; all that it knows is in the state. A task that cannot be placed or whose
+ * node is lost is waited for, without a limit; it says itself what it lacks.
+ */
+public final class RollingUpdater implements Decider {
+  private final ReplicatedOrchestrator replicated = new ReplicatedOrchestrator();
+  private final GlobalOrchestrator global = new GlobalOrchestrator();
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    Set<ServiceId> dirty = draft.dirtyServices();
+    for (ServiceId id : Concerned.services(draft)) {
+      draft
+          .state()
+          .services()
+          .get(id)
+          .filter(SpecChange::isRolling)
+          .filter(service -> dirty.contains(id) || dependsOnNodes(service))
+          .ifPresent(service -> advance(draft, context, service));
+    }
+  }
+
+  private static boolean dependsOnNodes(Service service) {
+    return service.spec().isGlobal() || service.bookkeeping().updateRun().isPresent();
+  }
+
+  private void advance(Draft draft, DecisionContext context, Service service) {
+    if (service.bookkeeping().updateRun().isPresent()
+        || (service.spec().isGlobal() && !draft.changedNodes().isEmpty())) {
+      draft.markDirty(
+          service.id()); // a run ranks and counts all slots, and a node may have missed one
+    }
+    note(draft, context, service);
+    List<SlotUpdate> crowded = SlotUpdate.crowded(draft, service);
+    crowded.forEach(slot -> slot.settle(draft, context));
+    if (service.hold().isPresent()) {
+      return;
+    }
+    Optional<UpdateRun> run = service.bookkeeping().updateRun();
+    if (run.isEmpty()) {
+      catchUp(draft, context, service);
+    } else if (run.get().slots().isEmpty()) {
+      begin(draft, context, service, run.get(), crowded);
+    } else {
+      goOn(draft, context, service, run.get());
+    }
+  }
+
+  /**
+   * A node that was paused while a global service was updated gets the new task when it takes tasks
+   * again, as Docker does without regard to the update's pace. An update that was paused stays so.
+   */
+  private static void catchUp(Draft draft, DecisionContext context, Service service) {
+    if (service.spec().isGlobal()
+        && !UpdateFailure.hasPaused(service)
+        && DirtyPlaces.tasks(draft, service.id()).stream()
+            .anyMatch(task -> TaskDirt.isDirty(draft.state(), service, task))) {
+      SlotUpdate.of(draft, context, service).stream()
+          .filter(slot -> slot.isDirty() && !slot.hasSeenCurrentSpec())
+          .forEach(slot -> slot.catchUp(draft, context));
+    }
+  }
+
+  private static void note(Draft draft, DecisionContext context, Service service) {
+    DirtyPlaces.tasks(draft, service.id()).stream()
+        .filter(task -> task.bookkeeping().trial().isPresent())
+        .map(task -> Trials.noted(task, context.clusterMillis()))
+        .forEach(draft::put);
+  }
+
+  // A slot whose task of an overtaken run has shown nothing yet is in the air already; it counts
+  // for this run, or a failure there would be nobody's. One that had two tasks a moment ago counts
+  // although none may be left to replace: to stop one of them is an update, as in Docker.
+  private void begin(
+      Draft draft,
+      DecisionContext context,
+      Service service,
+      UpdateRun run,
+      List<SlotUpdate> crowded) {
+    List<Task> taken = Trials.undecided(draft.state(), service);
+    Set<Place> places = new HashSet<>();
+    crowded.forEach(slot -> places.add(slot.place()));
+    SlotUpdate.of(draft, context, service).stream()
+        .filter(SlotUpdate::isDirty)
+        .forEach(slot -> places.add(slot.place()));
+    taken.forEach(task -> places.add(Place.of(service, task)));
+    if (places.isEmpty()) {
+      Service over = service.isRollingBack() ? UpdateStatuses.completed(service, context) : service;
+      end(draft, context, over);
+      return;
+    }
+    taken.forEach(task -> draft.put(Trials.movedTo(run, task)));
+    UpdateRun begun = run.begunWith(places.size(), context.clusterMillis());
+    Service updating = withRun(UpdateStatuses.begun(service, context), Optional.of(begun), context);
+    draft.put(updating);
+    goOn(draft, context, updating, begun);
+  }
+
+  private void goOn(Draft draft, DecisionContext context, Service service, UpdateRun run) {
+    Trials trials = Trials.of(draft.state(), service, run);
+    Optional<Task> failed =
+        trials.rules().failureAction() == FailureAction.CONTINUE
+            ? Optional.empty()
+            : trials.oneTooMany(run.slots().orElse(0));
+    if (failed.isPresent()) {
+      fail(draft, context, service, failed.get());
+    } else {
+      feed(draft, context, service, run, trials);
+    }
+  }
+
+  private void fail(Draft draft, DecisionContext context, Service service, Task failed) {
+    String cause = UpdateFailure.dueTo(draft.state(), failed);
+    boolean goesBack = UpdateRules.of(service).failureAction() == FailureAction.ROLLBACK;
+    if (goesBack && service.isRollingBack()) {
+      end(draft, context, UpdateStatuses.paused(service, "rollback paused" + cause));
+      return;
+    }
+    Optional<Service> previous =
+        goesBack
+            ? SpecChange.backBecause(
+                "update rolled back" + cause,
+                RegistryLogin.forPreviousAfter(failed, service),
+                service,
+                context)
+            : Optional.empty();
+    Optional<String> obstacle =
+        previous.flatMap(back -> SpecChange.obstacle(draft.state(), back)).map(Rejection::reason);
+    if (previous.isPresent() && obstacle.isEmpty()) {
+      draft.put(previous.get());
+      reconcile(draft, context, previous.get());
+      advance(draft, context, previous.get());
+    } else {
+      String noWayBack = obstacle.map(why -> ", and it cannot be rolled back: " + why).orElse("");
+      end(draft, context, UpdateStatuses.paused(service, "update paused" + cause + noWayBack));
+    }
+  }
+
+  /** The orchestrators have had their turn in this round, before the spec went back. */
+  private void reconcile(Draft draft, DecisionContext context, Service service) {
+    if (service.spec().isGlobal()) {
+      global.reconcile(draft, context, service);
+    } else {
+      replicated.reconcile(draft, context, service);
+    }
+  }
+
+  private static void feed(
+      Draft draft, DecisionContext context, Service service, UpdateRun run, Trials trials) {
+    long now = context.clusterMillis();
+    List<SlotUpdate> waiting =
+        SlotUpdate.of(draft, context, service).stream()
+            .filter(slot -> slot.isDirty() && !slot.isTried(run))
+            .sorted(Comparator.comparing(SlotUpdate::rank))
+            .toList();
+    waiting.stream()
+        .limit(Math.max(0, trials.rules().parallelism() - trials.inTheAir(now)))
+        .forEach(slot -> slot.replace(draft, context, run, trials.rules()));
+    boolean isOver = waiting.isEmpty() && trials.areAllDecided();
+    if (isOver && trials.watchedUntil().orElse(now) <= now) {
+      end(draft, context, UpdateStatuses.completed(service, context));
+    }
+  }
+
+  private static void end(Draft draft, DecisionContext context, Service service) {
+    draft.put(withRun(service, Optional.empty(), context));
+  }
+
+  private static Service withRun(
+      Service service, Optional<UpdateRun> run, DecisionContext context) {
+    return service
+        .withBookkeeping(service.bookkeeping().withUpdateRun(run))
+        .withUpdatedAt(context.wallClock());
+  }
+
+  /**
+   * When, in cluster time, a decision about the service could differ though nothing has changed;
+   * empty if no update is under way.
+   */
+  public static LongStream instants(ClusterState state, Service service) {
+    Optional<Trials> trials =
+        service.bookkeeping().updateRun().map(run -> Trials.of(state, service, run));
+    return trials.stream()
+        .flatMapToLong(
+            t ->
+                LongStream.concat(
+                    t.tasks().stream().flatMapToLong(task -> t.busyUntil(task).stream()),
+                    t.watchedUntil().stream()));
+  }
+}

@@ -1,0 +1,190 @@
+package dev.waggle.manager.core.deciders.update;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.Trial;
+import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.spec.service.RestartCondition;
+import dev.waggle.model.task.TaskState;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * The tasks that one run has made, and what they have shown. Everything is derived from the tasks,
+ * so that a new leader counts on; the reaper keeps them while the run lasts.
+ */
+record Trials(
+    ClusterState state, Service service, UpdateRun run, List<Task> tasks, UpdateRules rules) {
+  private static final Comparator<Task> BY_END =
+      Comparator.<Task>comparingLong(task -> trialOf(task).endedAtMillis().orElse(Long.MAX_VALUE))
+          .thenComparing(Task::id);
+
+  static Trials of(ClusterState state, Service service, UpdateRun run) {
+    List<Task> tasks =
+        state.tasksOf(service.id()).stream().filter(task -> isIn(run, task)).toList();
+    return new Trials(state, service, run, tasks, UpdateRules.of(service));
+  }
+
+  static boolean isIn(UpdateRun run, Task task) {
+    return task.bookkeeping().trial().filter(trial -> trial.run() == run.number()).isPresent();
+  }
+
+  /** Whether the task, of whatever run, has neither run nor ended yet. */
+  static boolean isUndecided(Task task) {
+    return task.bookkeeping().trial().filter(Trial::isOpen).isPresent()
+        && !task.state().isTerminal()
+        && !task.desiredState().isAfter(TaskState.RUNNING);
+  }
+
+  /**
+   * The undecided tasks that are what the service's spec asks for. Among them those that an
+   * overtaken run has left so, wherever they are.
+   */
+  static List<Task> undecided(ClusterState state, Service service) {
+    return state.tasksOf(service.id()).stream()
+        .filter(Trials::isUndecided)
+        .filter(task -> !TaskDirt.isDirty(state, service, task))
+        .toList();
+  }
+
+  boolean areAllDecided() {
+    return undecided(state, service).isEmpty();
+  }
+
+  /**
+   * How many of the places that may be worked on at a time are taken. Not by a task for which there
+   * is no node where none served before it: others need not wait for that.
+   */
+  long inTheAir(long nowMillis) {
+    Stream<Task> resting =
+        tasks.stream().filter(task -> busyUntil(task).orElse(nowMillis) > nowMillis);
+    Stream<Task> starting =
+        undecided(state, service).stream()
+            .filter(task -> !isWithoutNode(task) || hasCostOne(state, task));
+    return Stream.concat(starting, resting).map(task -> Place.of(service, task)).distinct().count();
+  }
+
+  /** Whether the scheduler has looked for a node and said why there is none. */
+  private static boolean isWithoutNode(Task task) {
+    return task.state().isBefore(TaskState.ASSIGNED) && task.status().err().isPresent();
+  }
+
+  /**
+   * Whether a task was stopped for this one that could have gone on. If the spec fits nowhere, the
+   * update must not stop the next one, too.
+   */
+  private static boolean hasCostOne(ClusterState state, Task task) {
+    Optional<TaskId> stopped = task.bookkeeping().awaits();
+    return stopped.isPresent()
+        && stopped.flatMap(state.tasks()::get).filter(old -> hadToGo(state, old)).isEmpty();
+  }
+
+  private static boolean hadToGo(ClusterState state, Task task) {
+    return RestartRule.wasEvicted(task)
+        || task.nodeId().filter(node -> NodeStanding.losesTasks(state, node)).isPresent();
+  }
+
+  private static Trial trialOf(Task task) {
+    return task.bookkeeping().trial().orElseGet(() -> Trial.in(0));
+  }
+
+  /** The task with what its status has newly shown, whichever run it is of. */
+  static Task noted(Task task, long nowMillis) {
+    Optional<Trial> trial = task.bookkeeping().trial();
+    if (trial.isEmpty() || task.desiredState() == TaskState.REMOVE) {
+      return task;
+    }
+    Trial known = trial.get();
+    if (known.ranAtMillis().isEmpty() && isUndecided(task) && task.state() == TaskState.RUNNING) {
+      return with(task, known.withRanAtMillis(nowMillis));
+    }
+    return known.endedAtMillis().isEmpty() && RestartRule.hasEndedByItself(task)
+        ? with(task, known.withEndedAtMillis(task.bookkeeping().statusAppliedAtMillis()))
+        : task;
+  }
+
+  /** The task as one of that run, whatever it has shown so far. */
+  static Task movedTo(UpdateRun run, Task task) {
+    return movedTo(run, task, trialOf(task).mayComplete().orElse(false));
+  }
+
+  static Task movedTo(UpdateRun run, Task task, boolean mayComplete) {
+    return with(
+        task,
+        Trial.in(run.number()).withMayComplete(mayComplete ? Optional.of(true) : Optional.empty()));
+  }
+
+  /**
+   * Whether the task has completed, and was meant to. Servers have the condition on-failure, too:
+   * if a release that exits with 0 were done there, the update would take the service down.
+   */
+  static boolean isDone(ClusterState state, Task task) {
+    return RestartRule.hasCompletedAsIntended(state, task)
+        && (trialOf(task).mayComplete().orElse(false)
+            || RestartRule.conditionOf(state, task) == RestartCondition.NONE);
+  }
+
+  /** The task as one of no run. */
+  static Task without(Task task) {
+    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.empty()));
+  }
+
+  private static Task with(Task task, Trial trial) {
+    return task.withBookkeeping(task.bookkeeping().withTrial(Optional.of(trial)));
+  }
+
+  /** Until when the task takes one of the places that may be worked on at a time. */
+  OptionalLong busyUntil(Task task) {
+    return later(decidedAt(task), rules.delayMillis());
+  }
+
+  /** When the task was known to run, or to have ended before it did. */
+  private static OptionalLong decidedAt(Task task) {
+    Trial trial = trialOf(task);
+    return trial.ranAtMillis().isPresent() ? trial.ranAtMillis() : trial.endedAtMillis();
+  }
+
+  private static OptionalLong later(OptionalLong instant, long millis) {
+    return instant.isPresent() ? OptionalLong.of(instant.getAsLong() + millis) : instant;
+  }
+
+  /**
+   * When the last task of the run has been watched long enough, or the slots if it has made none.
+   * Empty if it has not begun, or an older release began it and no task has run or ended.
+   */
+  OptionalLong watchedUntil() {
+    LongStream decided = tasks.stream().flatMapToLong(task -> decidedAt(task).stream());
+    OptionalLong last = LongStream.concat(run.begunAtMillis().stream(), decided).max();
+    return later(last, rules.monitorMillis());
+  }
+
+  /** The task by whose end more of the slots have failed than may. */
+  Optional<Task> oneTooMany(long slots) {
+    List<Task> failed = tasks.stream().filter(this::hasFailed).sorted(BY_END).toList();
+    // In single precision, as Docker counts: 3 of 10 are not more than a ratio of 0.3.
+    for (int count = 1; count <= failed.size(); count++) {
+      if ((float) count / slots > (float) rules.maxFailureRatio()) {
+        return Optional.of(failed.get(count - 1));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean hasFailed(Task task) {
+    Trial trial = trialOf(task);
+    return trial.endedAtMillis().isPresent()
+        && !isDone(state, task)
+        && trial.endedAtMillis().getAsLong() - rules.monitorMillis()
+            <= trial.ranAtMillis().orElse(Long.MAX_VALUE);
+  }
+}

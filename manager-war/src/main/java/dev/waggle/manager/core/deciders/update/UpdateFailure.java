@@ -1,0 +1,82 @@
+package dev.waggle.manager.core.deciders.update;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.task.TaskState;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Why an update was paused or rolled back. The reason stands in its status, behind Docker's words,
+ * since the failed task is soon reaped. Viewers read that, also in the history.
+ */
+public final class UpdateFailure {
+  private static final String DUE = " due to failure or early termination of task ";
+  private static final String DEPENDENCY = " due to a failed dependency";
+  private static final Pattern REASON =
+      Pattern.compile("(?:" + DUE + "\\w+|" + DEPENDENCY + "): (.+)");
+  private static final int LONGEST = 200;
+
+  private UpdateFailure() {}
+
+  /** What follows "update paused" or "update rolled back". */
+  static String dueTo(ClusterState state, Task failed) {
+    return DUE + idAndReason(state, failed);
+  }
+
+  public static String rolledBackFor(String dependency) {
+    return "update rolled back" + DEPENDENCY + ": " + dependency;
+  }
+
+  /** {@code task ID: REASON}, without what viewers must not read. */
+  public static String ofTask(ClusterState state, Task failed) {
+    return "task " + idAndReason(state, failed);
+  }
+
+  private static String idAndReason(ClusterState state, Task failed) {
+    String reason = Printable.line(reason(state, failed)).replaceAll(" +", " ").strip();
+    return failed.id() + (reason.isEmpty() ? "" : ": " + Printable.cut(reason, LONGEST));
+  }
+
+  private static String reason(ClusterState state, Task failed) {
+    if (failed.state() == TaskState.COMPLETE) {
+      return RestartRule.hasCompletedAsIntended(state, failed)
+          ? "it exited with 0 in place of a task that was running"
+          : "it exited with 0, but its restart condition is any";
+    }
+    return TaskErrors.toKeep(state, failed);
+  }
+
+  /** The failed task's error, if the service's status has one. */
+  public static Optional<String> reasonOf(Service service) {
+    return service
+        .updateStatus()
+        .flatMap(status -> REASON.matcher(status.message()).results().findFirst())
+        .map(found -> TaskErrors.withoutTemplates(found.group(1)));
+  }
+
+  /** Whether an update or a rollback has stopped half-way. */
+  public static boolean hasPaused(Service service) {
+    return service
+        .updateStatus()
+        .map(UpdateStatus::state)
+        .filter(s -> s == UpdateState.PAUSED || s == UpdateState.ROLLBACK_PAUSED)
+        .isPresent();
+  }
+
+  /** Whether the last update failed and was undone. A rollback on request keeps a previous spec. */
+  public static boolean wasRolledBack(Service service) {
+    return service.previousSpec().isEmpty()
+        && service
+            .updateStatus()
+            .map(UpdateStatus::state)
+            .filter(s -> s == UpdateState.ROLLBACK_STARTED || s == UpdateState.ROLLBACK_COMPLETED)
+            .isPresent();
+  }
+}

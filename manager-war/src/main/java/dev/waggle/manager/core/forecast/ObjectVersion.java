@@ -1,4 +1,0 @@
-package dev.waggle.manager.core.forecast;
-
-/** The version of an object on which a plan rests. */
-public record ObjectVersion(String type, String id, String name, long version) {}

@@ -1,0 +1,112 @@
+package dev.waggle.manager.core.leader;
+
+import dev.waggle.manager.core.membership.cluster.Leaderless;
+import dev.waggle.manager.core.state.Change;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a command may add to the state: what fits into the managers' heap, and on their disks.
+ *
+ * @param fullDisks the managers that are short of disk space, if the others are no quorum
+ */
+record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
+  /** On full disks. A service's spec fits, and the logs' reserve holds hundreds of them. */
+  private static final long SMALL_BYTES = 32 << 10;
+
+  /** On full disks. Each task is written several times on its way to running. */
+  private static final long FEW_TASKS = 200;
+
+  /** Why the command that turned one draft into the other is refused. */
+  Optional<Rejection> refusal(Draft before, Draft after) {
+    if (isTooMuch(before.state(), after.state()) || hasTooManyTasks(before.state(), after)) {
+      return Optional.of(Refusals.full(mostObjects));
+    }
+    if (!fullDisks.isEmpty() && isLarge(before.state(), after)) {
+      return Optional.of(
+          Refusals.fullDisks(fullDisks.stream().map(id -> name(before.state(), id)).toList()));
+    }
+    return Optional.empty();
+  }
+
+  // Who has more than fits, by an earlier heap or by tasks that ended, may change and remove it.
+  private boolean isTooMuch(ClusterState before, ClusterState after) {
+    return after.objectsWanted() > before.objectsWanted()
+        && Math.max(after.objectsWanted(), after.objectsHeld()) > mostObjects;
+  }
+
+  /**
+   * With the global tasks. Older versions did not count them, so a swarm may be far above this
+   * limit. It is refused nothing but more tasks, and takes more nodes until it really is full.
+   */
+  private boolean hasTooManyTasks(ClusterState before, Draft draft) {
+    ClusterState after = draft.state();
+    long room = mostObjects - after.objectsWanted();
+    if (after.globalWeights().isEmpty() || GlobalTasks.atMost(after) <= room) {
+      return false;
+    }
+    List<Node> nodes = after.nodes().stream().toList();
+    long added = after.replicasWanted() - before.replicasWanted();
+    boolean addsPlaces = false;
+    for (Change change : draft.unorderedChanges()) {
+      if (change.ref().kind() == ObjectKind.SERVICE) {
+        ServiceId id = new ServiceId(change.ref().key());
+        added += GlobalTasks.of(after, id, nodes) - GlobalTasks.of(before, id, nodes);
+      } else if (change instanceof Change.Put put && put.object() instanceof Node node) {
+        addsPlaces |= after.objectsHeld() > mostObjects && addsPlaces(before, node);
+      }
+    }
+    return (added > 0 || addsPlaces) && GlobalTasks.on(after, nodes) > room;
+  }
+
+  /**
+   * A joining node has no description yet, so it may meet any constraint. A manager is always
+   * admitted: it may be the one with a larger heap.
+   */
+  private static boolean addsPlaces(ClusterState before, Node node) {
+    return !node.mayLead()
+        && before
+            .nodes()
+            .get(node.id())
+            .map(
+                was ->
+                    !was.spec().labelsOrEmpty().equals(node.spec().labelsOrEmpty())
+                        && GlobalTasks.on(before, List.of(node))
+                            > GlobalTasks.on(before, List.of(was)))
+            .orElse(true);
+  }
+
+  private boolean isLarge(ClusterState before, Draft after) {
+    return after.state().objectsWanted() - before.objectsWanted() > FEW_TASKS
+        || after.toTransaction(0, 0).changes().stream().mapToLong(c -> growth(before, c)).sum()
+            > SMALL_BYTES;
+  }
+
+  /** Tasks and nodes do not count: what agents report is always written. */
+  private long growth(ClusterState before, Change change) {
+    ObjectKind kind = change.ref().kind();
+    if (!(change instanceof Change.Put put) || kind == ObjectKind.TASK || kind == ObjectKind.NODE) {
+      return 0;
+    }
+    return Math.max(0, size(put.object()) - before.find(put.ref()).map(this::size).orElse(0L));
+  }
+
+  /** Each update keeps the previous spec: with it, a large service could not be scaled down. */
+  private long size(StoredObject object) {
+    StoredObject counted = object instanceof Service s ? s.withoutPreviousSpec() : object;
+    return sizes.of(new Change.Put(counted, 0));
+  }
+
+  private static String name(ClusterState state, NodeId id) {
+    return Leaderless.name(Optional.of(state), id, Optional.empty());
+  }
+}

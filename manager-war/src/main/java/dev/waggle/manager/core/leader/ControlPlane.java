@@ -1,0 +1,321 @@
+package dev.waggle.manager.core.leader;
+
+import dev.waggle.manager.core.leader.CommandQueue.Lane;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.Change;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Transaction;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.ForwardedRequest;
+import dev.waggle.manager.core.state.decision.Outcome;
+import dev.waggle.manager.core.state.decision.SoftState;
+import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * One step of everything that decides. Confined to one thread, without clock, log or network: the
+ * shell tells what happened ({@link #applied}, {@link #leading}, {@link #following}, {@link
+ * #enqueue}, {@link #proposalDone}) and after that calls {@link #step}, which may give it a
+ * transaction to propose.
+ *
+ * <p>Nothing is decided while a proposal of the term is unresolved: each round starts from a
+ * committed state that holds all that this leader ever proposed. All times are cluster time in
+ * milliseconds.
+ */
+public final class ControlPlane {
+  private final List<Decider> deciders;
+  private final SoftState soft;
+  private final ControlLimits limits;
+  private final ToLongFunction<Change> size;
+
+  private final CommandQueue queue = new CommandQueue();
+  private final List<InFlightRound> inFlight = new ArrayList<>();
+  private final ChangedObjects changed = new ChangedObjects();
+  private final Deadlines deadlines = new Deadlines();
+
+  private ClusterState state = ClusterState.empty();
+  private Optional<Long> term = Optional.empty();
+  private long lastRoundMillis;
+  private long proposals;
+  private List<NodeId> fullDisks = List.of();
+
+  /**
+   * A plane that does not lead yet.
+   *
+   * @param deciders in the order in which they decide
+   * @param size bytes that a change takes in an entry of the log
+   */
+  public ControlPlane(
+      List<Decider> deciders, SoftState soft, ControlLimits limits, ToLongFunction<Change> size) {
+    this.deciders = List.copyOf(deciders);
+    this.soft = soft;
+    this.limits = limits;
+    this.size = size;
+  }
+
+  /** The newest state that was told. */
+  public ClusterState state() {
+    return state;
+  }
+
+  public boolean isLeading() {
+    return term.isPresent();
+  }
+
+  /** Whether a round of several entries is on its way through the log. */
+  boolean isWritingSplitRound() {
+    return ofThisTerm().filter(InFlightRound::isSplit).isPresent();
+  }
+
+  /** While these managers are short of disk space, large commands are refused. */
+  public void fullDisks(List<NodeId> managers) {
+    fullDisks = List.copyOf(managers);
+  }
+
+  /** An entry was applied, in the order of the log. */
+  public void applied(Applied entry) {
+    state = entry.state();
+    if (isLeading()) {
+      changed.add(entry.events());
+      deadlines.applied(entry.events());
+    }
+    settleApplied();
+  }
+
+  /** The state came from elsewhere than an entry: a snapshot, or a log that was replayed. */
+  public void restored(ClusterState restored) {
+    state = restored;
+    changed.addEverything();
+    deadlines.restored(state);
+    settleApplied();
+  }
+
+  /**
+   * This node leads in {@code newTerm}, and an entry of that term is applied here. Entries of
+   * earlier terms are therefore applied or will never be.
+   */
+  public void leading(long newTerm, long nowMillis) {
+    term.filter(old -> old >= newTerm)
+        .ifPresent(
+            old -> {
+              throw new IllegalArgumentException("term " + newTerm + " after " + old);
+            });
+    term = Optional.of(newTerm);
+    lastRoundMillis = Math.max(nowMillis, state.clusterMillis());
+    changed.addEverything();
+    deadlines.restored(state);
+
+    soft.newTerm(state, lastRoundMillis);
+  }
+
+  /** This node does not lead any more. What was proposed still has its outcome to come. */
+  public void following() {
+    term = Optional.empty();
+    queue.stream().forEach(waiting -> waiting.giveUp(Undecided.LOST_LEADERSHIP));
+    queue.removeAnswered();
+  }
+
+  /**
+   * Lets a command wait for the next round. {@code answer} is called once, on this thread: with the
+   * result when its effects are applied here; or with a refusal; or after {@link
+   * ControlLimits#answerWithinMillis} with {@code context deadline exceeded}, when it may yet be
+   * done.
+   *
+   * @param forwarded the request that it is, if another manager handed it on: kept in the state
+   *     with its effects, and answered from there when it comes again
+   */
+  public <R> void enqueue(
+      Command<R> command,
+      Consumer<Verdict<R>> answer,
+      Optional<ForwardedRequest> forwarded,
+      long nowMillis) {
+    enqueue(Lane.OTHERS, command, answer, forwarded, nowMillis);
+  }
+
+  /** The same, in that lane of the {@link CommandQueue}. */
+  <R> void enqueue(
+      Lane lane,
+      Command<R> command,
+      Consumer<Verdict<R>> answer,
+      Optional<ForwardedRequest> forwarded,
+      long nowMillis) {
+    if (!isLeading()) {
+      answer.accept(Verdict.refused(Undecided.NO_LEADER));
+    } else if (queue.size(lane) >= limits.queuedCommands()) {
+      answer.accept(Verdict.refused(Refusals.queueFull(limits.queuedCommands())));
+    } else {
+      long deadline = nowMillis + limits.answerWithinMillis();
+      queue.add(lane, new WaitingCommand<>(command, answer, forwarded, deadline));
+    }
+  }
+
+  /**
+   * The proposal of this number goes to the log, and the wait for a quorum begins. Else a leader
+   * that has decided for long would step down, and so would each next one.
+   */
+  public void sent(long number, long nowMillis) {
+    inFlight.forEach(round -> round.sent(number, nowMillis));
+  }
+
+  /** How the proposal of this number ended; called once for each. */
+  public void proposalDone(long number, Outcome outcome) {
+    Optional<InFlightRound> found = inFlight.stream().filter(f -> f.number() == number).findFirst();
+    if (found.isEmpty()) {
+      return; // of a term that is over, and everybody has been answered
+    }
+    InFlightRound round = found.get();
+    if (outcome instanceof Outcome.Committed committed) {
+      round.committed(committed.index());
+      settleApplied();
+    } else if (outcome instanceof Outcome.Void) {
+      drop(round, Rejection.outOfSequence());
+    } else if (outcome instanceof Outcome.NotDone) {
+      drop(round, Undecided.LOST_LEADERSHIP);
+    } else {
+      round.lost();
+      inFlight.removeIf(r -> r == round && !isOfThisTerm(r));
+    }
+  }
+
+  /**
+   * Checks whether something is to be decided.
+   *
+   * @param context whose cluster time is not below that of the newest applied entry
+   * @return what to propose now; empty if there is nothing, or if it has to wait
+   */
+  public Optional<Proposal> step(DecisionContext context) {
+    long now = context.clusterMillis();
+    if (now < state.clusterMillis() && isLeading()) {
+      throw new IllegalArgumentException(
+          "cluster time " + now + " before the state's " + state.clusterMillis());
+    }
+    expire(now);
+    if (!isLeading()) {
+      return Optional.empty();
+    }
+    soft.tick(state, now);
+    Optional<InFlightRound> blocking = ofThisTerm();
+    if (blocking.isEmpty() && nextRoundMillis() <= now) {
+      blocking = decide(context);
+    }
+    return blocking.filter(InFlightRound::hasNext).map(f -> f.propose(++proposals, now));
+  }
+
+  /** When to call {@link #step} at the latest, if nothing happens before; may lie in the past. */
+  public long nextDeadlineMillis() {
+    long answers = waiting().mapToLong(WaitingCommand::deadlineMillis).min().orElse(Long.MAX_VALUE);
+    if (!isLeading()) {
+      return answers;
+    }
+    long clocks = Math.min(answers, soft.nextDeadlineMillis());
+    Optional<InFlightRound> blocking = ofThisTerm();
+    if (blocking.isPresent()) {
+      return blocking.get().hasNext() ? 0 : Math.min(clocks, blocking.get().stepDownAt(limits));
+    }
+    return Math.min(clocks, nextRoundMillis());
+  }
+
+  /** Why this leader should let another one lead; the shell gives up leadership then. */
+  public Optional<String> reasonToStepDown(long nowMillis) {
+    if (!isLeading()) {
+      return Optional.empty();
+    }
+    return ofThisTerm()
+        .filter(round -> round.stepDownAt(limits) <= nowMillis)
+        .map(
+            round ->
+                round.isLost()
+                    ? "the outcome of the last Raft proposal is unknown"
+                    : "no quorum has confirmed the last Raft proposal")
+        .or(soft::reasonToStepDown);
+  }
+
+  private Optional<InFlightRound> decide(DecisionContext context) {
+    long now = context.clusterMillis();
+    Draft draft = new Draft(state);
+    changed.markIn(draft);
+    deadlines.mark(draft, lastRoundMillis, now);
+    lastRoundMillis = now;
+    Round round = new Round(draft, context, limits, new EntrySizes(size));
+    List<Transaction> parts = List.of();
+    boolean done = false;
+    try {
+      round.take(queue, fullDisks);
+      if (!queue.isEmpty()) {
+        round.draft().hurry();
+      }
+      parts = round.decide(deciders, term.orElseThrow());
+      done = true;
+    } finally {
+      if (!done) {
+        changed.addEverything();
+        round.decided().forEach(waiting -> waiting.giveUp(Undecided.LOST_LEADERSHIP));
+      }
+    }
+    if (parts.isEmpty()) {
+      return Optional.empty();
+    }
+
+    InFlightRound decided = new InFlightRound(term.orElseThrow(), parts, round.decided());
+    inFlight.add(decided);
+    return Optional.of(decided);
+  }
+
+  private long nextRoundMillis() {
+    return hasWork() ? 0 : deadlineMillis();
+  }
+
+  private long deadlineMillis() {
+    long ofDeciders = deciders.stream().mapToLong(Decider::nextMillis).min().orElse(Long.MAX_VALUE);
+    return Math.min(deadlines.next(state, lastRoundMillis), ofDeciders);
+  }
+
+  private boolean hasWork() {
+    return !queue.isEmpty() || !changed.isEmpty() || soft.wantsRound();
+  }
+
+  private void settleApplied() {
+    inFlight.removeIf(round -> round.applied(state.appliedIndex()));
+  }
+
+  // Deciding again is safe: nothing of it happened, and the deciders check the state alone.
+  private void drop(InFlightRound round, Rejection rejection) {
+    inFlight.remove(round);
+    changed.addEverything();
+    round.giveUp(rejection);
+  }
+
+  private void expire(long nowMillis) {
+    waiting()
+        .filter(waiting -> waiting.deadlineMillis() <= nowMillis)
+        .toList()
+        .forEach(waiting -> waiting.giveUp(Undecided.DEADLINE));
+    queue.removeAnswered();
+    inFlight.removeIf(
+        f -> !isOfThisTerm(f) && f.waiting().stream().allMatch(WaitingCommand::isAnswered));
+  }
+
+  private Stream<WaitingCommand<?>> waiting() {
+    return Stream.concat(queue.stream(), inFlight.stream().flatMap(f -> f.waiting().stream()))
+        .filter(waiting -> !waiting.isAnswered());
+  }
+
+  private Optional<InFlightRound> ofThisTerm() {
+    return inFlight.stream().filter(this::isOfThisTerm).findFirst();
+  }
+
+  private boolean isOfThisTerm(InFlightRound round) {
+    return term.filter(current -> current == round.term()).isPresent();
+  }
+}

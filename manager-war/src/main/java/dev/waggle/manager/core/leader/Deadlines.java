@@ -1,0 +1,127 @@
+package dev.waggle.manager.core.leader;
+
+import dev.waggle.manager.core.deciders.reap.SessionExpiry;
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
+import dev.waggle.manager.core.deciders.restart.DelayedStart;
+import dev.waggle.manager.core.deciders.restart.Orphaning;
+import dev.waggle.manager.core.deciders.update.RollingUpdater;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.ObjectRef;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.ConsoleSession;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+
+/**
+ * The instants, kept in the state, at which a decision could differ without any event: when one has
+ * passed, what it concerns is checked as if it had changed. Follows the state entry by entry, so
+ * that it costs what changes. All are cluster time in milliseconds. Confined to one thread.
+ */
+public final class Deadlines {
+  private final TreeMap<Long, Set<ObjectRef>> due = new TreeMap<>();
+  private final Map<ObjectRef, long[]> instants = new HashMap<>();
+
+  /** Services of which an update may be under way, and something has changed. */
+  private final Set<ServiceId> changed = new HashSet<>();
+
+  /** Begins anew with this state. */
+  public void restored(ClusterState state) {
+    due.clear();
+    instants.clear();
+    changed.clear();
+    state.delayedTasks().forEach(task -> put(task, instantsOf(task)));
+    state.loopingTasks().forEach(task -> put(task, instantsOf(task)));
+    state.nodes().forEach(node -> put(node, Orphaning.instants(node)));
+    state.consoleSessions().forEach(session -> put(session, SessionExpiry.instants(session)));
+    changed.addAll(state.updatingServices());
+  }
+
+  /** An entry was applied. */
+  public void applied(List<ClusterEvent> events) {
+    events.forEach(this::take);
+  }
+
+  private void take(ClusterEvent event) {
+    StoredObject object = event.after().or(event::before).orElseThrow();
+    boolean exists = event.after().isPresent();
+    if (object instanceof Task task) {
+      put(task, exists ? instantsOf(task) : LongStream.empty());
+      task.serviceId().ifPresent(changed::add);
+    } else if (object instanceof Node node) {
+      put(node, exists ? Orphaning.instants(node) : LongStream.empty());
+    } else if (object instanceof Service service) {
+      changed.add(service.id());
+    } else if (object instanceof ConsoleSession session) {
+      put(session, exists ? SessionExpiry.instants(session) : LongStream.empty());
+    }
+  }
+
+  private static LongStream instantsOf(Task task) {
+    return task.desiredState() == TaskState.READY
+        ? DelayedStart.instants(task)
+        : CrashLoop.instants(task);
+  }
+
+  private void put(StoredObject subject, LongStream at) {
+    put(ObjectRef.of(subject), at.toArray());
+  }
+
+  private void put(ObjectRef subject, long[] at) {
+    Optional.ofNullable(at.length == 0 ? instants.remove(subject) : instants.put(subject, at))
+        .ifPresent(old -> remove(subject, old));
+    for (long millis : at) {
+      due.computeIfAbsent(millis, m -> new HashSet<>()).add(subject);
+    }
+  }
+
+  private void remove(ObjectRef subject, long[] old) {
+    for (long millis : old) {
+      Set<ObjectRef> subjects = due.getOrDefault(millis, new HashSet<>());
+      subjects.remove(subject);
+      if (subjects.isEmpty()) {
+        due.remove(millis);
+      }
+    }
+  }
+
+  private void catchUp(ClusterState state) {
+    for (ServiceId id : changed) {
+      LongStream at =
+          state.services().get(id).stream().flatMapToLong(s -> RollingUpdater.instants(state, s));
+      put(new ObjectRef(ObjectKind.SERVICE, id.value()), at.toArray());
+    }
+    changed.clear();
+  }
+
+  /** The earliest one later than {@code afterMillis}; {@link Long#MAX_VALUE} if there is none. */
+  public long next(ClusterState state, long afterMillis) {
+    catchUp(state);
+    return Optional.ofNullable(due.higherKey(afterMillis)).orElse(Long.MAX_VALUE);
+  }
+
+  /** Marks in the draft what those concern that lie after the first instant, up to the other. */
+  public void mark(Draft draft, long afterMillis, long untilMillis) {
+    catchUp(draft.state());
+    if (afterMillis < untilMillis) {
+      due.subMap(afterMillis, false, untilMillis, true)
+          .values()
+          .forEach(
+              subjects ->
+                  subjects.forEach(ref -> draft.state().find(ref).ifPresent(draft::markDirty)));
+    }
+  }
+}

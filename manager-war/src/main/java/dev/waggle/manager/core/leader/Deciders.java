@@ -1,0 +1,97 @@
+package dev.waggle.manager.core.leader;
+
+import dev.waggle.manager.core.agents.dispatch.Dispatcher;
+import dev.waggle.manager.core.deciders.allocate.Allocator;
+import dev.waggle.manager.core.deciders.csi.VolumeKeeper;
+import dev.waggle.manager.core.deciders.data.DataHints;
+import dev.waggle.manager.core.deciders.orchestrator.ConstraintEnforcer;
+import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
+import dev.waggle.manager.core.deciders.orchestrator.ReplicatedJobOrchestrator;
+import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
+import dev.waggle.manager.core.deciders.orchestrator.StrandedTasks;
+import dev.waggle.manager.core.deciders.policy.Autoscaler;
+import dev.waggle.manager.core.deciders.policy.CronClock;
+import dev.waggle.manager.core.deciders.policy.MoveSupervisor;
+import dev.waggle.manager.core.deciders.policy.Rebalancer;
+import dev.waggle.manager.core.deciders.policy.StartGate;
+import dev.waggle.manager.core.deciders.policy.StartOrder;
+import dev.waggle.manager.core.deciders.policy.VolumePinner;
+import dev.waggle.manager.core.deciders.reap.HistoryTrimmer;
+import dev.waggle.manager.core.deciders.reap.PayloadReaper;
+import dev.waggle.manager.core.deciders.reap.SessionExpiry;
+import dev.waggle.manager.core.deciders.reap.TaskReaper;
+import dev.waggle.manager.core.deciders.restart.CrashLoop;
+import dev.waggle.manager.core.deciders.restart.DelayedStart;
+import dev.waggle.manager.core.deciders.restart.Orphaning;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.stack.StackKeeper;
+import dev.waggle.manager.core.deciders.update.RollingUpdater;
+import dev.waggle.manager.core.membership.backup.RestoreHold;
+import dev.waggle.manager.core.membership.cluster.Promotion;
+import dev.waggle.manager.core.membership.cluster.RootRotator;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.model.id.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The one place that says who decides after whom. Each sees what those before it added. */
+public final class Deciders {
+  private Deciders() {}
+
+  /** From who is there, to what should exist, to where it runs, to what may be forgotten. */
+  public static List<Decider> inOrder(Dispatcher dispatcher, ControlLimits limits) {
+    return inOrder(dispatcher, limits, dispatcher::isSettled);
+  }
+
+  /**
+   * @param isSettled whether the scheduler may begin; the simulation plants a mistake there
+   */
+  public static List<Decider> inOrder(
+      Dispatcher dispatcher, ControlLimits limits, Predicate<ClusterState> isSettled) {
+    List<Decider> all = new ArrayList<>(List.of(dispatcher, new Promotion(), new RootRotator()));
+    List<Decider> held = new ArrayList<>(List.of(new Autoscaler(dispatcher.usage())));
+    held.addAll(
+        ofTasks(
+            new CronClock(true),
+            new Allocator(dispatcher.releases()),
+            dispatcher::takesTasks,
+            isSettled));
+    held.add(new HistoryTrimmer(limits.mostObjects()));
+    all.add(new RestoreHold(held, dispatcher::takesTasks));
+    all.add(new StackKeeper());
+    all.add(new PayloadReaper());
+    all.add(new SessionExpiry());
+    return List.copyOf(all);
+  }
+
+  /** Those that decide about tasks, which are all that a {@link Forecast} plays. */
+  public static List<Decider> ofTasks(
+      CronClock cron,
+      Allocator allocator,
+      Predicate<NodeId> takesTasks,
+      Predicate<ClusterState> isSettled) {
+    return List.of(
+        new Orphaning(),
+        new ConstraintEnforcer(),
+        new VolumePinner(),
+        cron,
+        new StartOrder(takesTasks),
+        new MoveSupervisor(takesTasks),
+        new StrandedTasks(takesTasks),
+        new ReplicatedOrchestrator(),
+        new GlobalOrchestrator(),
+        new ReplicatedJobOrchestrator(),
+        new RollingUpdater(),
+        new DelayedStart(),
+        new CrashLoop(),
+        new Rebalancer(takesTasks),
+        allocator,
+        new StartGate(takesTasks),
+        new DataHints(),
+        new Scheduler(takesTasks, isSettled),
+        new VolumeKeeper(takesTasks),
+        new TaskReaper());
+  }
+}

@@ -1,0 +1,120 @@
+package dev.waggle.manager.core.leader;
+
+import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.reading.forecast.Changes;
+import dev.waggle.manager.core.reading.forecast.Effects;
+import dev.waggle.manager.core.reading.forecast.ManagersLeft;
+import dev.waggle.manager.core.reading.forecast.Plan;
+import dev.waggle.manager.core.reading.forecast.WhatIf;
+import dev.waggle.manager.core.state.Change;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * What a request would cause, found by playing the real deciders forward on a copy of the state:
+ * once with the request, and once without it if something is under way. It shares nothing with the
+ * leader but the immutable state, so any thread may run it.
+ */
+public final class Forecast {
+  /** Of the budget, for the future with the request; the rest is for the one without it. */
+  private static final double FIRST_SHARE = 0.75;
+
+  private final ClusterState state;
+  private final Surroundings around;
+
+  /**
+   * What a forecast needs besides the state.
+   *
+   * @param now the time at which the future begins
+   * @param takesTasks whether the node has a session with the leader, and its engine answers
+   * @param size bytes that a change takes in an entry of the log
+   * @param apiName the API's name of a record component
+   * @param spent how much of its budget the forecast has used: at 1 it must end
+   */
+  public record Surroundings(
+      DecisionContext now,
+      Predicate<NodeId> takesTasks,
+      ControlLimits limits,
+      ToLongFunction<Change> size,
+      UnaryOperator<String> apiName,
+      DoubleSupplier spent) {}
+
+  public Forecast(ClusterState state, Surroundings around) {
+    this.state = state;
+    this.around = around;
+  }
+
+  /**
+   * What the command would cause.
+   *
+   * @throws RejectedException with the refusal that the leader would give
+   */
+  public Plan plan(Command<?> command) {
+    Playback future = new Playback(state, around);
+    Draft asked = decided(command, future.context());
+    Changes changes = Changes.in(asked, around.apiName());
+    future.play(asked, FIRST_SHARE);
+    return effects(future, future.wasBusy())
+        .plan(
+            around.now().wallClock(), changes.title(), changes, Optional.empty(), future::answers);
+  }
+
+  /**
+   * What would follow if nodes failed or joined.
+   *
+   * @throws RejectedException if the question is faulty
+   */
+  public Plan whatIf(WhatIf question, LogMembers log) {
+    WhatIf.Nodes nodes = question.in(state);
+    ManagersLeft managers = ManagersLeft.after(log, nodes.lost());
+    Playback future = new Playback(state, around);
+    Draft asked = new Draft(state);
+    nodes.decide(asked, future.context()).orThrow();
+    if (managers.quorum()) {
+      future.play(asked, FIRST_SHARE);
+    } else {
+      future.withoutLeader(asked);
+    }
+    return effects(future, managers.quorum() && future.wasBusy())
+        .plan(
+            around.now().wallClock(),
+            nodes.title(),
+            Changes.none(),
+            Optional.of(managers),
+            future::answers);
+  }
+
+  /** Through a round of the leader's kind, so that its limits refuse what they would refuse. */
+  private <R> Draft decided(Command<R> command, DecisionContext context) {
+    List<Verdict<R>> answer = new ArrayList<>();
+    WaitingCommand<R> waiting =
+        new WaitingCommand<>(command, answer::add, Optional.empty(), Long.MAX_VALUE);
+    Round round =
+        new Round(new Draft(state), context, around.limits(), new EntrySizes(around.size()));
+    CommandQueue queue = new CommandQueue();
+    queue.add(CommandQueue.Lane.OTHERS, waiting);
+    round.take(queue, List.of());
+    waiting.settle();
+    answer.forEach(Verdict::orThrow);
+    return round.draft();
+  }
+
+  private Effects effects(Playback future, boolean goesOnUnasked) {
+    Playback anyway = new Playback(state, around);
+    if (goesOnUnasked) {
+      anyway.playOnly(future.trace().inPlay());
+    }
+    return new Effects(future.trace(), anyway.trace());
+  }
+}

@@ -1,0 +1,43 @@
+package dev.waggle.manager.core.leader;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.constraint.Constraint;
+import dev.waggle.model.constraint.ConstraintMatcher;
+import dev.waggle.model.constraint.ConstraintParser;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import java.util.List;
+
+/**
+ * Counts the tasks of global services before they exist, as {@link ClusterState#objectsWanted}
+ * counts replicas. Drained and Down nodes count, because their return cannot be refused.
+ */
+final class GlobalTasks {
+  private GlobalTasks() {}
+
+  /** An upper bound that reads no node. */
+  static long atMost(ClusterState state) {
+    return state.globalWeights().stream().mapToLong(Long::longValue).sum() * state.nodes().size();
+  }
+
+  static long on(ClusterState state, List<Node> nodes) {
+    return state.globalWeights().keys().mapToLong(id -> of(state, id, nodes)).sum();
+  }
+
+  /** 0 if there is no such global service. */
+  static long of(ClusterState state, ServiceId id, List<Node> nodes) {
+    return state
+        .globalWeights()
+        .get(id)
+        .map(weight -> weight * matching(state.services().get(id).orElseThrow(), nodes))
+        .orElse(0L);
+  }
+
+  private static long matching(Service service, List<Node> nodes) {
+    List<String> sent =
+        service.spec().taskTemplateOrEmpty().placementOrDefault().constraintsOrEmpty();
+    List<Constraint> constraints = ConstraintParser.parseAll(sent).orElse(List.of());
+    return nodes.stream().filter(node -> ConstraintMatcher.matches(node, constraints)).count();
+  }
+}

@@ -1,8 +1,0 @@
-/**
- * A node's own life: init, join, leave, role changes, renewal, unlock, recovery and restore. Begin
- * with {@link LocalNodeState} and {@link NodeStepper}.
- */
-@NullMarked
-package dev.waggle.manager.core.lifecycle;
-
-import org.jspecify.annotations.NullMarked;

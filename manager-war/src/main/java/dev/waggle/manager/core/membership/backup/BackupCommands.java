@@ -1,0 +1,111 @@
+package dev.waggle.manager.core.membership.backup;
+
+import dev.waggle.manager.core.membership.cluster.Autolock;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.membership.cluster.Rehearsals;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.object.Cluster;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** The notes of backups and restores in the cluster object, from which the history has its rows. */
+public final class BackupCommands {
+  private static final int SHORTEST = 8;
+  private static final int LONGEST = 1024;
+
+  private BackupCommands() {}
+
+  /** Notes a backup, if there is a secret to encrypt it with. */
+  public static Command<ClusterId> taken(BackupRequest request) {
+    return Command.of(
+        ClusterId::new,
+        (draft, context) ->
+            secret(request, draft.state())
+                .then(
+                    secret ->
+                        note(
+                            draft,
+                            kept ->
+                                kept.withBackedUpAt(Optional.of(context.wallClock()))
+                                    .withEarlierBackupAt(
+                                        request.confirms()
+                                            ? Optional.of(kept.lastBackup())
+                                            : Optional.empty()))));
+  }
+
+  /** Lets the last backup count; may be repeated. */
+  public static Command<ClusterId> written() {
+    return Command.of(
+        ClusterId::new,
+        (draft, context) -> note(draft, kept -> kept.withEarlierBackupAt(Optional.empty())));
+  }
+
+  private static Verdict<ClusterId> note(Draft draft, UnaryOperator<Cluster.Bookkeeping> change) {
+    if (draft.state().cluster().isEmpty()) {
+      return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED));
+    }
+    Cluster cluster = draft.state().cluster().get();
+    draft.put(cluster.withBookkeeping(change.apply(cluster.bookkeeping())));
+    return Verdict.accepted(cluster.id());
+  }
+
+  /** The passphrase, or else an unlock key that the operator is known to have. */
+  public static Verdict<String> secret(BackupRequest request, ClusterState state) {
+    if (state.cluster().isEmpty()) {
+      return Verdict.refused(Rejection.unavailable(LocalSwarm.MANAGER_IS_PREPARED));
+    }
+    if (state.cluster().get().rehearses()) {
+      return Verdict.refused(Rehearsals.refusal("it cannot be backed up"));
+    }
+    if (request.passphrase().isPresent()) {
+      String text = request.passphrase().get();
+      return text.length() < SHORTEST || text.length() > LONGEST
+          ? refused("the passphrase must have " + SHORTEST + " to " + LONGEST + " characters")
+          : Verdict.accepted(text);
+    }
+    if (Autolock.warning(state).isPresent()) {
+      return refused(
+          "the new unlock key has not been fetched: run \"docker swarm unlock-key\" and save it, then take the backup");
+    }
+    return state
+        .cluster()
+        .flatMap(cluster -> cluster.bookkeeping().unlockKey())
+        .map(Verdict::accepted)
+        .orElseGet(
+            () -> refused("autolock is off, so the swarm has no unlock key: give a passphrase"));
+  }
+
+  private static Verdict<String> refused(String why) {
+    return Verdict.refused(Rejection.badParameter(why));
+  }
+
+  /** Notes that the restored manager leads; may be repeated. */
+  public static Command<ClusterId> restored() {
+    return (draft, context) -> {
+      change(
+          draft,
+          was -> was.withRestoredAt(was.restoredAt().or(() -> Optional.of(context.wallClock()))));
+      return written().decide(draft, context); // a backup cannot hold its own confirmation
+    };
+  }
+
+  /** Notes that the backup's swarm still runs, with a manager at that host and port. */
+  public static Command<ClusterId> rivalSeen(String addr) {
+    return (draft, context) -> {
+      change(draft, was -> was.withRival(Optional.of(addr)));
+      return Verdict.accepted(draft.state().cluster().orElseThrow().id());
+    };
+  }
+
+  static void change(Draft draft, UnaryOperator<Cluster.Restoration> change) {
+    Cluster cluster = draft.state().cluster().orElseThrow();
+    Cluster.Bookkeeping kept = cluster.bookkeeping();
+    draft.put(cluster.withBookkeeping(kept.withRestoration(kept.restoration().map(change))));
+  }
+}

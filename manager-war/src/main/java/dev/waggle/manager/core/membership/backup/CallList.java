@@ -1,0 +1,116 @@
+package dev.waggle.manager.core.membership.backup;
+
+import dev.waggle.dispatch.Brief;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Whom the leader of a restored swarm calls, and in which order. A round of calls has a time limit
+ * and may not reach all, so those that have not accepted come first, and among them those that have
+ * waited longest. Not thread-safe.
+ */
+public final class CallList {
+  /** After that a node needs {@code waggle rejoin}: a forgotten restore must not lie in wait. */
+  private static final Duration CALLS_END = Duration.ofDays(7);
+
+  private final Map<NodeId, Long> turns = new HashMap<>();
+  private final Map<NodeId, Reply> replies = new HashMap<>();
+  private long turn;
+
+  /** How a node takes a call. */
+  public enum Outcome {
+    ACCEPTED,
+    /** It may accept a later call. */
+    DEFERRED,
+    REFUSED
+  }
+
+  /**
+   * A node's answer to a call.
+   *
+   * @param why its words; empty if it has accepted
+   */
+  public record Reply(Outcome outcome, String why) {}
+
+  /** The nodes that have not rejoined, as long as the swarm calls them. */
+  public static List<Node> absent(ClusterState state, Instant now) {
+    boolean calls =
+        restoration(state)
+            .filter(last -> last.rival().isEmpty() && !last.rehearsal())
+            .filter(last -> now.isBefore(last.restoredAt().orElse(now).plus(CALLS_END)))
+            .isPresent();
+    return calls ? missing(state).toList() : List.of();
+  }
+
+  private static Stream<Node> missing(ClusterState state) {
+    return state.nodes().stream().filter(node -> NodeStanding.missesRestore(state, node));
+  }
+
+  public static Optional<Cluster.Restoration> restoration(ClusterState state) {
+    return state.cluster().flatMap(cluster -> cluster.bookkeeping().restoration());
+  }
+
+  /** Why the swarm calls nobody, as long as it misses a node; empty if it has seen no rival. */
+  public static Optional<String> rivalWarning(ClusterState state) {
+    return restoration(state)
+        .flatMap(Cluster.Restoration::rival)
+        .filter(any -> missing(state).findAny().isPresent())
+        .map(
+            addr ->
+                "WARNING: This swarm was restored from a backup, but the original swarm still ran afterwards: its manager "
+                    + addr
+                    + " had a leader. So this swarm calls no more nodes. To keep the original, run \"docker swarm leave --force\" here, and \"waggle rejoin --back "
+                    + addr
+                    + "\" on each node that has followed this one. To keep this one, stop the original's managers, and run \"waggle rejoin\" on each missing node; upgrade a node of 0.2 or older first. Or restore again.");
+  }
+
+  /** The next round. A node that has refused is left out: an older one would forget that it has. */
+  public List<Node> order(List<Node> absent) {
+    return absent.stream()
+        .filter(node -> !has(node, Outcome.REFUSED))
+        .sorted(
+            Comparator.comparing((Node node) -> has(node, Outcome.ACCEPTED))
+                .thenComparingLong(node -> turns.getOrDefault(node.id(), 0L)))
+        .toList();
+  }
+
+  private boolean has(Node node, Outcome outcome) {
+    Reply last = replies.get(node.id());
+    return last != null && last.outcome() == outcome;
+  }
+
+  /** A call begins; it may never be answered. */
+  public void calling(NodeId node) {
+    turns.put(node, ++turn);
+  }
+
+  public void replied(NodeId node, Reply reply) {
+    replies.put(node, reply);
+  }
+
+  /** The words of the first of these that has answered and not accepted. */
+  public Optional<String> warning(List<Node> absent) {
+    for (Node node : absent) {
+      Reply last = replies.get(node.id());
+      if (last != null && last.outcome() != Outcome.ACCEPTED) {
+        return Optional.of(
+            "WARNING: Node "
+                + Brief.text(node.displayName())
+                + " does not follow this restored swarm: "
+                + Brief.text(last.why()));
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,38 @@
+package dev.waggle.manager.core.membership.backup;
+
+import dev.waggle.dispatch.RefusedRestores;
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.model.id.NodeId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** How the real swarm warns of a restore that has called its nodes. */
+public final class RefusedCalls {
+  private static final Pattern REMARK =
+      Pattern.compile(
+          Pattern.quote(RefusedRestores.REMARK) + "[\\w.:%\\[\\]-]{1,300} \\([0-9TZ:-]{1,30}\\)");
+
+  private RefusedCalls() {}
+
+  /** The warning for a node's {@link RefusedRestores#remark}. */
+  public static String warning(String who, String remark) {
+    return "WARNING: "
+        + who
+        + " has "
+        + remark
+        + ", because this swarm was running. Run \"docker swarm leave --force\" on the restored manager. On a node that has followed it, run \"waggle rejoin --back\" with the address of a manager of this swarm.";
+  }
+
+  /** The warning for the first node that has reported a refusal to the leader. */
+  public static Optional<String> reported(Map<NodeId, ShownStatus> shown) {
+    for (Map.Entry<NodeId, ShownStatus> node : shown.entrySet()) {
+      Matcher remark = REMARK.matcher(node.getValue().message());
+      if (remark.find()) {
+        return Optional.of(warning("Node " + node.getKey(), remark.group()));
+      }
+    }
+    return Optional.empty();
+  }
+}

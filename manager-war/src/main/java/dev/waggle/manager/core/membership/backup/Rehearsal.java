@@ -1,0 +1,84 @@
+package dev.waggle.manager.core.membership.backup;
+
+import dev.waggle.manager.core.membership.cluster.NewCluster;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.Availability;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The first state of {@code waggle restore --rehearse}: the backup's objects in another swarm. It
+ * has its own id and CA, so no node of the real swarm accepts it, whatever its version. It keeps no
+ * address of those nodes, so nothing calls or probes them.
+ */
+public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
+  /** The status of each node. */
+  public static final String NOT_CALLED =
+      "this swarm is a rehearsal of a restore: no node takes part";
+
+  /** The backup, as if it were of this other swarm. */
+  public RestoredState detach(RestoredState restored, DecisionContext context) {
+    Draft draft = new Draft(restored.backup());
+    Cluster real = restored.backup().cluster().orElseThrow();
+    draft.remove(real);
+    draft.put(other(real));
+    restored.backup().nodes().forEach(node -> draft.put(down(unreachable(node), context)));
+    return new RestoredState(RestoredState.applied(draft, context), restored.takenAt());
+  }
+
+  private Cluster other(Cluster real) {
+    Cluster.Bookkeeping kept =
+        real.bookkeeping()
+            .withTokens(authority.tokens().worker(), authority.tokens().manager())
+            .with()
+            .caKeyPem(authority.keyPem())
+            .caCertPem(authority.certPem())
+            .rootRotation(Optional.empty())
+            .clients(List.of())
+            .build();
+    return real.withSpec(
+            real.spec()
+                .withCaConfig(
+                    real.spec()
+                        .caConfig()
+                        .map(ca -> ca.withoutSigningKey().withExternalCas(Optional.empty()))))
+        .withId(id)
+        .withVersion(Version.NONE)
+        .withTlsInfo(authority.tlsInfo())
+        .withRootRotationInProgress(false)
+        .withJoinTokens(authority.tokens())
+        .withBookkeeping(kept);
+  }
+
+  private static Node unreachable(Node node) {
+    return node.withBookkeeping(
+        node.bookkeeping().withClusterAddr(Optional.empty()).withProbe(Optional.empty()));
+  }
+
+  /** Marks the state that was restored from {@link #detach}. Its manager has no agent either. */
+  public static ClusterState mark(ClusterState restored, NodeId self, DecisionContext context) {
+    Draft draft = new Draft(restored);
+    Node node = restored.nodes().get(self).orElseThrow();
+    draft.put(
+        down(node, context)
+            .withSpec(node.spec().withAvailability(Availability.DRAIN))
+            .withDescription(node.description().withHostname(Optional.of("rehearsal"))));
+    BackupCommands.change(draft, was -> was.withRehearsal(true));
+    return RestoredState.applied(draft, context);
+  }
+
+  private static Node down(Node node, DecisionContext context) {
+    return node.withStatus(node.status().withState(NodeState.DOWN).withMessage(NOT_CALLED))
+        .withBookkeeping(
+            node.bookkeeping().withDownSinceMillis(OptionalLong.of(context.clusterMillis())));
+  }
+}

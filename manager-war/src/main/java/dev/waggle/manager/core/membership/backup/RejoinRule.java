@@ -1,0 +1,193 @@
+package dev.waggle.manager.core.membership.backup;
+
+import dev.waggle.dispatch.RefusedRestores;
+import dev.waggle.dispatch.RefusedRestores.Refusal;
+import dev.waggle.dispatch.RefusedRestores.WayBack;
+import dev.waggle.dispatch.RestoredManager;
+import dev.waggle.manager.core.state.Rejection;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+
+/**
+ * A node lets its agent try a restored manager only if its own swarm is lost:
+ *
+ * <ul>
+ *   <li>its swarm has a leader, or had one after the restore: it refuses that restore for good
+ *   <li>one of its managers is locked, or waits for a quorum: it waits for the next call
+ * </ul>
+ *
+ * The operator can overrule all but a leader.
+ *
+ * <p>A call takes two steps: {@link #screen}, and after the node has asked its managers, {@link
+ * #decide}. Each step needs a new instance, since the files may change in between.
+ *
+ * @param held the epoch that the agent follows; 0 before its first session
+ * @param called the accepted call, while it {@linkplain RestoredManager#isPending is pending}
+ */
+public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRestores refused) {
+  /**
+   * What the node does, in this order.
+   *
+   * @param forgetCall whether to delete the stored call; first, since it needs no free space
+   * @param refused to be stored
+   * @param called to be stored
+   * @param rejection the answer; empty for success
+   */
+  public record Decision(
+      boolean forgetCall,
+      Optional<RefusedRestores> refused,
+      Optional<RestoredManager> called,
+      Optional<Rejection> rejection) {
+    public static final Decision NOTHING =
+        new Decision(false, Optional.empty(), Optional.empty(), Optional.empty());
+
+    private Decision conflict(String why) {
+      return new Decision(forgetCall, refused, called, Optional.of(Rejection.conflict(why)));
+    }
+
+    private Decision unavailable(String why) {
+      return new Decision(forgetCall, refused, called, Optional.of(Rejection.unavailable(why)));
+    }
+  }
+
+  /** The next restore takes a higher number, so no refusal applies to it. */
+  public long highestEpoch() {
+    return refused.epochs().stream()
+        .reduce(called.map(RestoredManager::epoch).orElse(held), Math::max);
+  }
+
+  /** The epochs below that one which the node would obey. */
+  public LongPredicate countsBelow(long limit) {
+    return epoch -> epoch >= held && epoch < limit && refused.of(epoch).isEmpty();
+  }
+
+  /**
+   * Empty if the node must ask its managers.
+   *
+   * @param outlived {@code NO} if the operator asks
+   */
+  public Optional<Decision> screen(RestoredManager restored, Outlived outlived, Instant now) {
+    String addr = restored.manager().addr();
+    if (restored.epoch() <= held) {
+      return Optional.of(
+          Decision.NOTHING.conflict(
+              "manager "
+                  + addr
+                  + " is not of a later restore than the swarm that this node follows"
+                  + (restored.asked() && restored.epoch() < held
+                      ? ". To go back to it, add --back"
+                      : "")));
+    }
+    if (restored.asked()) {
+      return Optional.empty();
+    }
+    Optional<Refusal> earlier = refused.of(restored.epoch());
+    if (earlier.isPresent()) {
+      return earlier.map(RejoinRule::refuseAgain);
+    }
+    if (wasAskedFor(restored.epoch())) {
+      return Optional.of(Decision.NOTHING);
+    }
+    if (outlived == Outlived.YES) {
+      return Optional.of(
+          refuse(restored.epoch(), addr, Optional.empty(), now)
+              .conflict(
+                  "this node's swarm still had a leader after this restore, so it has newer data. If that swarm is lost now, restore again, or run on this node: waggle rejoin "
+                      + addr));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The node's managers have answered, or timed out.
+   *
+   * @param outlived as it was given to {@link #screen}
+   */
+  public Decision decide(RestoredManager restored, Outlived outlived, Sighting own, Instant now) {
+    Decision checked = check(restored, own, now);
+    if (checked.rejection().isPresent()) {
+      return checked;
+    }
+    if (outlived == Outlived.UNSURE) {
+      return forgetCall(restored.epoch())
+          .unavailable(
+              "this node's clock may be behind, so it cannot tell whether its swarm is newer. Set the clock, or run on it: waggle rejoin "
+                  + restored.manager().addr());
+    }
+    return accept(restored);
+  }
+
+  /** Rejects unless the node's own swarm is lost. It is repeated while a call is pending. */
+  public Decision check(RestoredManager restored, Sighting own, Instant now) {
+    if (restored.epoch() <= held) {
+      return Decision.NOTHING; // the agent has followed it while the managers were asked
+    }
+    if (own.led().isPresent()) {
+      return refuse(restored.epoch(), restored.manager().addr(), Optional.empty(), now)
+          .conflict(
+              "this node's swarm is running: its manager "
+                  + own.led().get()
+                  + " has a leader. Stop the managers of one of the two swarms");
+    }
+    if (own.alive().isPresent() && !restored.asked()) {
+      return forgetCall(restored.epoch())
+          .unavailable(
+              "this node's swarm is not lost: "
+                  + own.alive().get()
+                  + ". Stop that manager to give up its data");
+    }
+    return Decision.NOTHING;
+  }
+
+  /** The node follows that epoch only after {@code waggle rejoin}. */
+  public Decision refuse(long epoch, String addr, Optional<WayBack> back, Instant now) {
+    Optional<RefusedRestores> next =
+        back.isPresent() || refused.of(epoch).isEmpty()
+            ? Optional.of(refused.with(new Refusal(epoch, addr, now, back)))
+            : Optional.empty();
+    return new Decision(!hasLaterCall(epoch), next, Optional.empty(), Optional.empty());
+  }
+
+  /** Lets the agent try that manager. Of two that call, all nodes choose the same. */
+  private Decision accept(RestoredManager restored) {
+    Optional<Refusal> earlier = refused.of(restored.epoch());
+    if (!restored.asked()) {
+      if (wasAskedFor(restored.epoch())) {
+        return Decision.NOTHING;
+      }
+      if (earlier.isPresent()) {
+        return refuseAgain(earlier.get());
+      }
+      if (hasLaterCall(restored.epoch())) {
+        return Decision.NOTHING.conflict(
+            "a manager of a later restore has called this node: use that one, or restore again");
+      }
+    }
+    Optional<RestoredManager> next = Optional.of(restored);
+    return new Decision(
+        false,
+        earlier.map(any -> refused.without(restored.epoch())),
+        called.equals(next) ? Optional.empty() : next,
+        Optional.empty());
+  }
+
+  /** The agent does not try the manager of that epoch until it calls again. */
+  private Decision forgetCall(long epoch) {
+    return new Decision(!hasLaterCall(epoch), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  private static Decision refuseAgain(Refusal earlier) {
+    return Decision.NOTHING.conflict(
+        "this node has refused this restore, because its own swarm was running. If that swarm is lost now, restore again, or run on this node: waggle rejoin "
+            + earlier.addr());
+  }
+
+  private boolean wasAskedFor(long epoch) {
+    return called.filter(known -> known.asked() && known.epoch() == epoch).isPresent();
+  }
+
+  private boolean hasLaterCall(long epoch) {
+    return called.filter(known -> known.epoch() > epoch).isPresent();
+  }
+}

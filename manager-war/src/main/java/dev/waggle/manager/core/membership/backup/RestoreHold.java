@@ -1,0 +1,120 @@
+package dev.waggle.manager.core.membership.backup;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Decider;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.Impairment;
+import dev.waggle.model.object.node.NodeState;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * The pause of all deciders of tasks after a restore. The nodes use addresses, subnets and ports
+ * that were given out after the backup, and the allocator would give out exactly those again.
+ *
+ * <p>It ends when each node is Down or removed, or has rejoined, applied its network table, and
+ * stopped the containers that the backup does not know. In a {@link Rehearsal} it never ends.
+ */
+public final class RestoreHold implements Decider {
+  /** So long nodes that have rejoined may take: one with a fault must not hold the swarm. */
+  private static final long CLEANUP_MILLIS = 60_000;
+
+  /** A new session counts as ready until a heartbeat says that the node stops containers. */
+  private static final long REPORT_MILLIS = 3_000;
+
+  private static final int MOST_NAMES = 5;
+
+  private final List<Decider> held;
+  private final Predicate<NodeId> takesTasks;
+  private boolean holding;
+  private OptionalLong rejoinedMillis = OptionalLong.empty();
+  private long dueMillis = Long.MAX_VALUE;
+
+  /**
+   * @param held in their order
+   */
+  public RestoreHold(List<Decider> held, Predicate<NodeId> takesTasks) {
+    this.held = List.copyOf(held);
+    this.takesTasks = takesTasks;
+  }
+
+  @Override
+  public void decide(Draft draft, DecisionContext context) {
+    holding = holds(draft.state());
+    if (holding && isOver(draft.state(), context.clusterMillis())) {
+      BackupCommands.change(draft, was -> was.withHolding(false));
+      holding = false;
+      draft.markEverything(); // the held deciders have missed all changes so far
+    }
+    if (!holding) {
+      held.forEach(decider -> decider.decide(draft, context));
+    }
+  }
+
+  private boolean isOver(ClusterState state, long nowMillis) {
+    if (rehearses(state) || state.nodes().stream().anyMatch(NodeStanding::isAwaited)) {
+      return false;
+    }
+    long since = rejoinedMillis.orElse(nowMillis);
+    rejoinedMillis = OptionalLong.of(since);
+    if (nowMillis < since + REPORT_MILLIS) {
+      dueMillis = since + REPORT_MILLIS;
+      return false;
+    }
+    dueMillis = since + CLEANUP_MILLIS;
+    return nowMillis >= dueMillis
+        || state.nodes().stream()
+            .filter(node -> node.status().state() != NodeState.DOWN)
+            .allMatch(
+                node -> takesTasks.test(node.id()) && Impairment.of(node).lastTable().isEmpty());
+  }
+
+  @Override
+  public long nextMillis() {
+    if (holding) {
+      return dueMillis;
+    }
+    return held.stream().mapToLong(Decider::nextMillis).min().orElse(Long.MAX_VALUE);
+  }
+
+  public static boolean holds(ClusterState state) {
+    return state
+        .cluster()
+        .flatMap(cluster -> cluster.bookkeeping().restoration())
+        .filter(Cluster.Restoration::holding)
+        .isPresent();
+  }
+
+  private static boolean rehearses(ClusterState state) {
+    return state.cluster().filter(Cluster::rehearses).isPresent();
+  }
+
+  /** For {@code docker info}; empty unless the swarm is held. */
+  public static Optional<String> warning(ClusterState state) {
+    if (!holds(state) || rehearses(state)) {
+      return Optional.empty();
+    }
+    List<String> names =
+        state.nodes().stream()
+            .filter(NodeStanding::isAwaited)
+            .map(Node::displayName)
+            .sorted()
+            .toList();
+    String start = "WARNING: The swarm was restored, and starts no task until ";
+    return Optional.of(
+        names.isEmpty()
+            ? start + "its nodes have stopped the containers that are newer than the backup."
+            : start
+                + "these nodes have rejoined or are Down: "
+                + String.join(", ", names.subList(0, Math.min(MOST_NAMES, names.size())))
+                + (names.size() > MOST_NAMES ? " and others" : "")
+                + ". Remove those that are lost with \"docker node rm\".");
+  }
+}

@@ -1,0 +1,116 @@
+package dev.waggle.manager.core.membership.backup;
+
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.deciders.policy.CronRuns;
+import dev.waggle.manager.core.membership.cluster.Admitted;
+import dev.waggle.manager.core.membership.cluster.ClusterCommands;
+import dev.waggle.manager.core.membership.cluster.NewNode;
+import dev.waggle.manager.core.membership.cluster.RoleCommands;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.ConsoleSession;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * The first state of a restored swarm. It is complete before the log is opened, so that no decider
+ * and no agent ever meets the backup's epoch.
+ *
+ * @param backup has a cluster object
+ */
+public record RestoredState(ClusterState backup, Instant takenAt) {
+  private static final Duration MOST_AHEAD = Duration.ofDays(3_650);
+
+  /**
+   * The manager whose place a machine with this address takes. A new node could not: the old one
+   * would keep the data path address, and the containers that may still run there.
+   *
+   * @param addr host and port
+   */
+  public Optional<NodeId> managerAt(String addr) {
+    return backup.nodes().stream()
+        .filter(node -> node.bookkeeping().raftId().isPresent())
+        .filter(node -> node.bookkeeping().clusterAddr().equals(Optional.of(addr)))
+        .map(Node::id)
+        .findFirst();
+  }
+
+  /**
+   * The new epoch's number. Agents know epochs only by their numbers, and counting on from the
+   * backup would give two restores of one file the same. So it is at least the time in seconds.
+   *
+   * @param heard what nodes have reported. One far ahead of the time is ignored: a single worker
+   *     could otherwise use up all numbers
+   */
+  public long epoch(List<Long> heard, Instant now) {
+    long written = backup.cluster().orElseThrow().bookkeeping().epoch();
+    long most = Math.max(now.getEpochSecond(), written) + MOST_AHEAD.toSeconds();
+    long highest = heard.stream().filter(told -> told <= most).reduce(written, Math::max);
+    return Math.max(now.getEpochSecond(), highest + 1);
+  }
+
+  /**
+   * The state with one manager.
+   *
+   * @param self a new node, or that of {@link #managerAt}
+   * @param alive nodes that have answered; they are awaited even if the backup has them as Down
+   */
+  public ClusterState with(NewNode self, long epoch, Set<NodeId> alive, DecisionContext context) {
+    Draft draft = new Draft(backup);
+    Command<Admitted> admission =
+        backup.nodes().contains(self.id())
+            ? RoleCommands.readmit(self.id())
+            : ClusterCommands.admit(self);
+    String raftId = admission.decide(draft, context).orThrow().raftId().orElseThrow();
+    RaftSeat.Voter seat = new RaftSeat.Voter(raftId, self.raftAddr().orElseThrow());
+    RoleCommands.forced(self.id(), epoch, self.clusterAddr(), seat)
+        .decide(draft, context)
+        .orThrow();
+    ClusterCommands.renewed(self.id(), self.certificatePem(), self.raftAddr())
+        .decide(draft, context)
+        .orThrow();
+    draft.state().nodes().stream()
+        .filter(node -> !node.id().equals(self.id()))
+        .filter(node -> node.status().state() != NodeState.DOWN || alive.contains(node.id()))
+        .toList()
+        .forEach(node -> draft.put(awaited(node, context)));
+    // They may have been revoked since, and a new link is one command.
+    backup.snapshot().objects().stream()
+        .filter(ConsoleSession.class::isInstance)
+        .forEach(draft::remove);
+    CronRuns.restored(draft, context);
+    Cluster cluster = draft.state().cluster().orElseThrow();
+    Cluster.Restoration begun =
+        new Cluster.Restoration(takenAt, Optional.empty(), true, Optional.empty(), false);
+    draft.put(cluster.withBookkeeping(cluster.bookkeeping().withRestoration(Optional.of(begun))));
+    return applied(draft, context);
+  }
+
+  static ClusterState applied(Draft draft, DecisionContext context) {
+    ClusterState base = draft.base();
+    long term = base.appliedTerm();
+    return StateReducer.apply(
+            base, base.appliedIndex() + 1, term, draft.toTransaction(term, context.clusterMillis()))
+        .state();
+  }
+
+  private static Node awaited(Node node, DecisionContext context) {
+    return node.withStatus(
+            node.status().withState(NodeState.DISCONNECTED).withMessage(NodeStanding.AWAITED))
+        .withBookkeeping(
+            node.bookkeeping().withDownSinceMillis(OptionalLong.of(context.clusterMillis())))
+        .withUpdatedAt(context.wallClock());
+  }
+}

@@ -1,0 +1,41 @@
+package dev.waggle.manager.core.membership.backup;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ManagerLife;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+
+/**
+ * What the managers that a node knows say of its swarm.
+ *
+ * @param led the address of one that has a leader
+ * @param alive why they may have one again soon: a manager is locked, or waits for a quorum
+ */
+public record Sighting(Optional<String> led, Optional<String> alive) {
+  public static final Sighting NOBODY = new Sighting(Optional.empty(), Optional.empty());
+
+  /** Of all that have answered. */
+  public static Sighting ofAll(List<Sighting> all) {
+    return new Sighting(
+        all.stream().flatMap(one -> one.led.stream()).findFirst(),
+        all.stream().flatMap(one -> one.alive.stream()).findFirst());
+  }
+
+  /** Of a manager that answers; {@code counts} is {@link RejoinRule#countsBelow}. */
+  public static Sighting answered(String addr, ManagerLife answer, LongPredicate counts) {
+    Optional<ManagerLife> life = Optional.of(answer).filter(said -> counts.test(said.count()));
+    return new Sighting(
+        life.filter(ManagerLife::hasLeader).map(any -> addr),
+        life.filter(said -> said.lastIndex() > 0)
+            .map(any -> "its manager " + addr + " is online, and waits for a quorum"));
+  }
+
+  /** Of a manager that is locked, and may not tell its epoch. */
+  public static Sighting locked(String addr, Optional<Epoch> epoch, LongPredicate counts) {
+    boolean own = epoch.map(said -> counts.test(said.count())).orElse(true);
+    return new Sighting(
+        Optional.empty(),
+        own ? Optional.of("its manager " + addr + " is online and locked") : Optional.empty());
+  }
+}

@@ -1,0 +1,163 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.meta.Extra;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Cluster.UnlockHandover;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.model.spec.cluster.EncryptionConfig;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The swarm's side of autolock: whether there is an unlock key, and which. A manager of an older
+ * version would keep that key, and all else, open on its disk: so the two never meet.
+ */
+public final class Autolock {
+
+  /** Of the keys that nobody is known to have fetched; a disk opens with each of them. */
+  private static final int MOST_HELD_KEYS = 8;
+
+  private Autolock() {}
+
+  /** For a new swarm, whose only disk is sealed with that key already. */
+  public static Command<ClusterId> begin(String key) {
+    return changing(cluster -> with(cluster, Optional.of(key), List.of(key)));
+  }
+
+  /** For a swarm whose only manager is the one that asks. A key that is there stays. */
+  public static Command<ClusterId> switchOn(String key) {
+    return changing(
+        cluster ->
+            cluster.bookkeeping().unlockKey().isPresent() ? cluster : handingOver(cluster, key));
+  }
+
+  /** For a log that was put back from a backup: the keys of today, or none, hold again. */
+  public static Command<ClusterId> restore(LockSetting today) {
+    return changing(cluster -> with(cluster, today.key(), today.heldKeys()));
+  }
+
+  private static Command<ClusterId> changing(UnaryOperator<Cluster> change) {
+    return (draft, context) ->
+        ClusterCommands.withCluster(
+            draft,
+            cluster -> {
+              draft.put(change.apply(cluster).withUpdatedAt(context.wallClock()));
+              return Verdict.accepted(cluster.id());
+            });
+  }
+
+  /** The operator has this key: those from before it stop working. */
+  public static Command<ClusterId> fetched(String key) {
+    return (draft, context) ->
+        ClusterCommands.withCluster(
+            draft,
+            cluster -> {
+              Cluster.Bookkeeping kept = cluster.bookkeeping();
+              List<String> held = kept.heldUnlockKeys();
+              List<String> left =
+                  kept.unlockKey().equals(Optional.of(key))
+                      ? List.of()
+                      : held.subList(Math.max(0, held.indexOf(key)), held.size());
+              if (!left.equals(held)) {
+                // If an update of this round came first, no client has read what it wrote.
+                long read = cluster.version().index();
+                UnlockHandover noted =
+                    new UnlockHandover(left, draft.isCurrent(cluster, read) ? read : 0);
+                draft.put(cluster.withBookkeeping(kept.withUnlockHandover(Optional.of(noted))));
+              }
+              return Verdict.accepted(cluster.id());
+            });
+  }
+
+  /**
+   * The version that an update stands for. A fetch is noted a moment after its command has ended,
+   * and must not put the next command of a script out of sequence.
+   */
+  static long meant(Cluster cluster, long version) {
+    return cluster
+        .bookkeeping()
+        .unlockHandover()
+        .filter(noted -> version > 0 && noted.versionBefore() == version)
+        .map(noted -> cluster.version().index())
+        .orElse(version);
+  }
+
+  /** For {@code docker info}; empty unless the newest key waits to be fetched. */
+  public static Optional<String> warning(ClusterState state) {
+    return state
+        .cluster()
+        .filter(cluster -> isOutstanding(cluster.bookkeeping()))
+        .map(
+            cluster ->
+                "WARNING: The new unlock key has not been fetched. Run \"docker swarm unlock-key\""
+                    + " and save it. Until then "
+                    + (LockSetting.of(cluster).key().isEmpty()
+                        ? "the managers' keys are not encrypted."
+                        : "the previous key unlocks the managers, too."));
+  }
+
+  private static boolean isOutstanding(Cluster.Bookkeeping kept) {
+    return !kept.unlockKey().stream().toList().containsAll(kept.heldUnlockKeys());
+  }
+
+  /** The cluster after an update. A rotation without autolock means nothing, as with Docker. */
+  static Cluster updated(Cluster cluster, boolean on, boolean rotate, DecisionContext context) {
+    Cluster.Bookkeeping kept = cluster.bookkeeping();
+    if (!on) {
+      return with(cluster, Optional.empty(), List.of());
+    }
+    return rotate || kept.unlockKey().isEmpty()
+        ? handingOver(cluster, UnlockKeys.fresh(context::freshId))
+        : with(cluster, kept.unlockKey(), kept.heldUnlockKeys());
+  }
+
+  /**
+   * The key that is replaced is held, too: its fetch may not be noted yet. The oldest key is the
+   * only one that the operator certainly has, so it always stays.
+   */
+  private static Cluster handingOver(Cluster cluster, String key) {
+    List<String> held = new ArrayList<>(cluster.bookkeeping().heldUnlockKeys());
+    String replaced = cluster.bookkeeping().unlockKey().orElse("");
+    if (!held.contains(replaced)) {
+      held.add(replaced);
+    }
+    if (held.size() > MOST_HELD_KEYS) {
+      held.remove(1);
+    }
+    return with(cluster, Optional.of(key), held);
+  }
+
+  private static Cluster with(Cluster cluster, Optional<String> key, List<String> held) {
+    EncryptionConfig config = new EncryptionConfig(Optional.of(key.isPresent()), Extra.NONE);
+    return cluster
+        .withSpec(cluster.spec().withEncryptionConfig(config))
+        .withBookkeeping(
+            cluster
+                .bookkeeping()
+                .withUnlockKey(key)
+                .withUnlockHandover(
+                    held.isEmpty() ? Optional.empty() : Optional.of(new UnlockHandover(held, 0))));
+  }
+
+  /** Why the swarm cannot have this spec; empty if it can. */
+  static Optional<Rejection> refusal(ClusterState state, ClusterSpec sent) {
+    return sent.autoLockManagers() && !isOn(state)
+        ? Features.refusal(state, Feature.AUTOLOCK)
+        : Optional.empty();
+  }
+
+  private static boolean isOn(ClusterState state) {
+    return state.cluster().flatMap(cluster -> cluster.bookkeeping().unlockKey()).isPresent();
+  }
+}

@@ -1,0 +1,163 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Rejection.ByEngine;
+import dev.waggle.manager.core.state.Rejection.EngineKind;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.api.ClientRequest;
+import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.RemoteClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The commands that add and revoke remote clients. An expired or revoked client is kept until its
+ * name or its room is needed, so that it can be told why it is refused. Both commands return the
+ * client's name.
+ */
+public final class ClientCommands {
+  static final int MOST_CLIENTS = 200;
+
+  /** All are in each manager's certificate, and Java takes no handshake of more than 32 KB. */
+  static final int MOST_HOSTS = 32;
+
+  private static final Duration USUAL = Duration.ofDays(90);
+  private static final Duration LONGEST = Duration.ofDays(3650);
+
+  /** What workers' certificates name: the role, and a node's id. */
+  private static final Pattern OF_WORKERS = Pattern.compile("(?i)swarm-worker|[0-9a-z]{25}");
+
+  private ClientCommands() {}
+
+  /**
+   * Lets the owner of a key use the API.
+   *
+   * @param key the digest of the request's key
+   */
+  public static Command<String> add(ClientRequest request, String key) {
+    return Command.of(
+        name -> name,
+        (draft, context) ->
+            ClusterCommands.withCluster(
+                draft,
+                cluster -> {
+                  Instant now = context.wallClock();
+                  Optional<Rejection> fault =
+                      fault(request)
+                          .map(Rejection::badParameter)
+                          .or(() -> Features.require(draft, context, Feature.REMOTE_CLIENTS));
+                  if (fault.isPresent()) {
+                    return Verdict.refused(fault.get());
+                  }
+                  Instant end =
+                      now.plus(request.lifetime().orElse(USUAL)).truncatedTo(ChronoUnit.SECONDS);
+                  String root = ClientRules.roots(cluster).get(0).digest();
+                  List<String> hosts = request.hosts().stream().distinct().toList();
+                  return with(
+                          cluster,
+                          new RemoteClient(request.name(), key, root, hosts, now, end, false))
+                      .then(all -> put(draft, cluster, all, now, request.name()));
+                }));
+  }
+
+  /** Takes a client's certificate back; doing so twice changes nothing. */
+  public static Command<String> revoke(String name) {
+    return Command.of(
+        same -> same,
+        (draft, context) ->
+            ClusterCommands.withCluster(
+                draft,
+                cluster -> {
+                  if (ClientRules.named(cluster, name).isEmpty()) {
+                    return Verdict.refused(Rejection.notFound("client", name));
+                  }
+                  List<RemoteClient> all =
+                      cluster.bookkeeping().clients().stream()
+                          .map(client -> client.name().equals(name) ? client.asRevoked() : client)
+                          .toList();
+                  return put(draft, cluster, all, context.wallClock(), name);
+                }));
+  }
+
+  /** The request with no longer a lifetime than its certificate has. */
+  public static ClientRequest atMost(ClientRequest request, Duration left) {
+    return request.lifetime().orElse(USUAL).compareTo(left) <= 0
+        ? request
+        : new ClientRequest(
+            request.name(),
+            request.publicKey(),
+            Optional.of(left),
+            request.hosts(),
+            request.certificateRequest());
+  }
+
+  /** What is wrong with the request in any swarm. */
+  public static Optional<String> fault(ClientRequest request) {
+    if (!request.name().matches(RemoteClient.NAME)) {
+      return Optional.of(
+          "invalid Name: up to 63 letters, digits and _.-, beginning with a letter or a digit");
+    }
+    Duration lifetime = request.lifetime().orElse(USUAL);
+    if (lifetime.toSeconds() < 1 || lifetime.compareTo(LONGEST) > 0) {
+      return Optional.of(
+          "invalid Lifetime: must be between 1 second and " + LONGEST.toDays() + " days");
+    }
+    return request.hosts().stream()
+        .filter(OF_WORKERS.asMatchPredicate())
+        .findFirst()
+        .map(
+            host ->
+                "invalid host "
+                    + host
+                    + ": a worker's certificate could have the same name; use the fully qualified name");
+  }
+
+  private static Verdict<List<RemoteClient>> with(Cluster cluster, RemoteClient added) {
+    Predicate<RemoteClient> ended =
+        client ->
+            ClientRules.state(cluster, client, added.createdAt()) != ClientSummary.State.VALID;
+    if (ClientRules.named(cluster, added.name()).filter(ended.negate()).isPresent()) {
+      return conflict(
+          "client " + added.name() + " has a valid certificate: revoke it, or choose another name");
+    }
+    List<RemoteClient> all = new ArrayList<>(cluster.bookkeeping().clients());
+    all.removeIf(client -> client.name().equals(added.name()));
+    all.add(added);
+    if (!fit(all)) {
+      all.removeIf(ended);
+    }
+    return fit(all)
+        ? Verdict.accepted(all)
+        : conflict(
+            "a swarm has at most %d clients, with %d different hosts in all: revoke some"
+                .formatted(MOST_CLIENTS, MOST_HOSTS));
+  }
+
+  private static boolean fit(List<RemoteClient> all) {
+    return all.size() <= MOST_CLIENTS
+        && all.stream().flatMap(client -> client.hosts().stream()).distinct().count() <= MOST_HOSTS;
+  }
+
+  private static <R> Verdict<R> conflict(String message) {
+    return Verdict.refused(new ByEngine(EngineKind.CONFLICT, message));
+  }
+
+  private static Verdict<String> put(
+      Draft draft, Cluster cluster, List<RemoteClient> all, Instant now, String name) {
+    if (!all.equals(cluster.bookkeeping().clients())) {
+      draft.put(cluster.withBookkeeping(cluster.bookkeeping().withClients(all)).withUpdatedAt(now));
+    }
+    return Verdict.accepted(name);
+  }
+}

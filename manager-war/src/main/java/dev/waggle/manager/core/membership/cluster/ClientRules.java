@@ -1,0 +1,99 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.model.api.ClientSummary;
+import dev.waggle.model.api.ClientSummary.State;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.RemoteClient;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The rules for whether a client's certificate is valid, by the swarm's state and the date. */
+public final class ClientRules {
+  private ClientRules() {}
+
+  public static Optional<RemoteClient> named(Cluster cluster, String name) {
+    return cluster.bookkeeping().clients().stream()
+        .filter(client -> client.name().equals(name))
+        .findFirst();
+  }
+
+  /** All that are remembered, by name. */
+  public static List<ClientSummary> list(Cluster cluster, Instant now) {
+    return cluster.bookkeeping().clients().stream()
+        .map(
+            c ->
+                new ClientSummary(
+                    c.name(), state(cluster, c, now), c.createdAt(), c.expiresAt(), c.hosts()))
+        .sorted(Comparator.comparing(ClientSummary::name))
+        .toList();
+  }
+
+  /** Why the owner of that key is not served under that name; empty if it is. */
+  public static Optional<String> refusal(Cluster cluster, String name, String key, Instant now) {
+    Optional<RemoteClient> known = named(cluster, name).filter(client -> client.key().equals(key));
+    Optional<String> why =
+        known.isEmpty()
+            ? Optional.of("is not known to the swarm")
+            : switch (state(cluster, known.get(), now)) {
+              case VALID -> Optional.empty();
+              case EXPIRED -> Optional.of("expired at " + known.get().expiresAt());
+              case REVOKED -> Optional.of("was revoked");
+              case SUPERSEDED -> Optional.of("was invalidated by the rotation of the swarm's CA");
+            };
+    return why.map(
+        end ->
+            ("the certificate of client %s %s: create a new one on a manager with \"waggle"
+                    + " client add\"")
+                .formatted(name, end));
+  }
+
+  static State state(Cluster cluster, RemoteClient client, Instant now) {
+    if (client.revoked()) {
+      return State.REVOKED;
+    }
+    if (now.isAfter(client.expiresAt())) {
+      return State.EXPIRED;
+    }
+    return rootOf(cluster, client).isPresent() ? State.VALID : State.SUPERSEDED;
+  }
+
+  /**
+   * A root certificate and its key, as PEM text. The key is empty if only an external CA has it.
+   */
+  public record Root(String certificate, String key) {
+    String digest() {
+      return RemoteClient.digest(certificate.getBytes(UTF_8));
+    }
+
+    @Override
+    public String toString() {
+      return "Root[***]";
+    }
+  }
+
+  /** The swarm's roots: two during a rotation, of which the first is the one that will stay. */
+  public static List<Root> roots(Cluster cluster) {
+    Cluster.Bookkeeping kept = cluster.bookkeeping();
+    Root present = new Root(kept.caCertPem(), kept.caKeyPem());
+    return kept.rootRotation()
+        .map(next -> List.of(new Root(next.caCertPem(), next.caKeyPem()), present))
+        .orElse(List.of(present));
+  }
+
+  /** The clients once the new root alone counts. The others stay ended if their root comes back. */
+  static List<RemoteClient> afterRotation(Cluster rotating) {
+    String next = roots(rotating).get(0).digest();
+    return rotating.bookkeeping().clients().stream()
+        .map(client -> client.root().equals(next) ? client : client.withoutRoot())
+        .toList();
+  }
+
+  /** The root that the client trusts; empty if the swarm has it no more. */
+  public static Optional<Root> rootOf(Cluster cluster, RemoteClient client) {
+    return roots(cluster).stream().filter(root -> root.digest().equals(client.root())).findFirst();
+  }
+}

@@ -1,0 +1,175 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerLife;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The rule for a manager that sees other managers in other epochs (R11). With a leader it
+ * continues, because no other epoch has what that leader acknowledged. Without one it is superseded
+ * by any later epoch that it does not know to be another swarm's.
+ *
+ * @param epoch this manager's
+ * @param notOurs epochs that were begun apart from it
+ * @param leader whether this manager has one
+ */
+public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
+  public static final String REMOVED =
+      "This node was removed from the swarm. Leave it with \"docker swarm leave --force\", then"
+          + " join again.";
+
+  private static final Comparator<Epoch> ORDER =
+      Comparator.comparingLong(Epoch::count).thenComparing(Epoch::nonce);
+
+  /** Whether a manager has a leader. */
+  public enum Leader {
+    KNOWN,
+    /** A minute ago at most: the next one may be elected yet, and goes on. */
+    JUST_LOST,
+    NONE
+  }
+
+  /**
+   * What another manager said.
+   *
+   * @param by its address
+   */
+  public record Told(String by, ManagerLife life) {}
+
+  public boolean led() {
+    return leader == Leader.KNOWN;
+  }
+
+  /** Why this manager must take no part in its log; empty if it may. */
+  public Optional<String> superseded(Collection<Told> told) {
+    if (led()) {
+      return Optional.empty();
+    }
+    if (ofThisEpoch(told).anyMatch(ManagerLife::removed)) {
+      return Optional.of(REMOVED);
+    }
+    if (leader == Leader.JUST_LOST) {
+      return Optional.empty();
+    }
+    List<Epoch> apart = foreign(told);
+    return told.stream()
+        .filter(other -> other.life().count() > epoch.count())
+        .filter(other -> !apart.contains(other.life().epoch()))
+        .findFirst()
+        .map(other -> other.life().removed() ? REMOVED : newSwarm(other));
+  }
+
+  private String newSwarm(Told other) {
+    return "The swarm was recreated with --force-new-cluster without this manager (manager "
+        + other.by()
+        + " is in epoch "
+        + other.life().count()
+        + ", this one in epoch "
+        + epoch.count()
+        + "), or restored from a backup. To use the new swarm, run \"docker swarm leave --force\" here, which deletes this"
+        + " manager's data, and join again; or demote this node in the new swarm, if it is a manager there."
+        + " If this manager has newer data that you need, stop the managers of the new swarm,"
+        + " then restart the managers of the old one: they continue without the new swarm.";
+  }
+
+  /**
+   * The epochs that are known by now to be another swarm's, in order; to be written down, so that a
+   * restart without a leader changes nothing.
+   */
+  public List<Epoch> foreign(Collection<Told> told) {
+    SortedSet<Epoch> apart = new TreeSet<>(ORDER);
+    apart.addAll(notOurs);
+    ofThisEpoch(told).forEach(peer -> apart.addAll(peer.notOurs()));
+    if (led() || ofThisEpoch(told).anyMatch(ManagerLife::hasLeader)) {
+      told.stream()
+          .map(other -> other.life().epoch())
+          .filter(other -> other.count() >= epoch.count())
+          .forEach(apart::add);
+    }
+    apart.remove(epoch);
+    return List.copyOf(apart);
+  }
+
+  private Stream<ManagerLife> ofThisEpoch(Collection<Told> told) {
+    return told.stream().map(Told::life).filter(other -> other.epoch().equals(epoch));
+  }
+
+  /** That another swarm of this name has a leader, too, and how to end one; empty if none has. */
+  public Optional<String> twoSwarms(Collection<Told> told) {
+    return told.stream()
+        .filter(other -> other.life().hasLeader() && !other.life().epoch().equals(epoch))
+        .findFirst()
+        .map(
+            other ->
+                "The swarm has split in two: manager "
+                    + other.by()
+                    + " (epoch "
+                    + other.life().count()
+                    + ") and this manager (epoch "
+                    + epoch.count()
+                    + ") are in different swarms, because --force-new-cluster or waggle restore was run while they"
+                    + " could not reach each other. Keep one swarm: run \"docker swarm leave"
+                    + " --force\" on each node of the other, then join those nodes again.");
+  }
+
+  /**
+   * Why the swarm must not be made anew from this manager's data: another manager has newer data,
+   * or a leader. Managers of another swarm do not count.
+   *
+   * @param lastTerm of the last entry of this manager's log
+   * @param lastIndex of that entry
+   */
+  public Optional<String> forbidForce(Collection<Told> told, long lastTerm, long lastIndex) {
+    return told.stream()
+        .filter(other -> other.life().count() >= epoch.count())
+        .filter(other -> !notOurs.contains(other.life().epoch()))
+        .flatMap(other -> better(other, lastTerm, lastIndex).stream())
+        .findFirst();
+  }
+
+  /** Why no epoch may begin: a locked manager cannot say how far its log is. */
+  public static Optional<String> forbidByLocked(Collection<ManagerAddress> locked) {
+    return locked.stream()
+        .findFirst()
+        .map(
+            other ->
+                "manager "
+                    + other.addr()
+                    + " is online and locked, and may have newer data: unlock it, or stop it to"
+                    + " give up that data");
+  }
+
+  private Optional<String> better(Told other, long lastTerm, long lastIndex) {
+    ManagerLife life = other.life();
+    if (life.led().isEmpty()) {
+      return Optional.of(
+          "manager "
+              + other.by()
+              + " is online, but its version is too old to report whether it has a leader: nothing"
+              + " was changed; upgrade or stop that manager first");
+    }
+    if (life.hasLeader()) {
+      return Optional.of(
+          "manager "
+              + other.by()
+              + " is online and has a leader: its data would be lost. Nothing was changed; use"
+              + " that swarm, or first run \"docker swarm leave --force\" on its managers");
+    }
+    boolean longer =
+        life.lastTerm() != lastTerm ? life.lastTerm() > lastTerm : life.lastIndex() > lastIndex;
+    return longer && life.epoch().equals(epoch)
+        ? Optional.of(
+            "manager "
+                + other.by()
+                + " is online and has newer data than this one: nothing was changed; run"
+                + " --force-new-cluster there")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,243 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The advice of a manager that has no leader: the next step, and the manager to take it on. Steps
+ * that lose nothing come first. One that can lose acknowledged writes says so, and is named without
+ * a condition only when no other is left. Managers that see the same give the same advice.
+ */
+public final class Leaderless {
+
+  /** The newest log is the greatest; of equal ones a whole one, then the first by id. */
+  private static final Comparator<Voter> BEST =
+      Voter.BY_END
+          .thenComparing(voter -> voter.is(Condition.WHOLE))
+          .thenComparing(Voter::id, Comparator.reverseOrder());
+
+  /** How a manager is found. */
+  public enum Condition {
+    OFF,
+    LOCKED,
+    /** It runs, but its log is closed or has stopped. */
+    STOPPED,
+    /** Its log was damaged, and it waits for a copy. */
+    SET_ASIDE,
+    /** Only its last entry is damaged: it votes as if it had that, and does not stand (R14). */
+    CUT,
+    WHOLE,
+    /** It has a leader. */
+    LED,
+    /** It is in a later epoch. */
+    RECREATED,
+    /** It runs, and has not told more. */
+    UNKNOWN
+  }
+
+  /**
+   * A voter, as it is found.
+   *
+   * @param name by which the operator finds its machine
+   * @param term of its last entry, damaged or not
+   * @param index of that entry
+   * @param cut the value for {@code --accept-cut}; empty unless it is {@link Condition#CUT}
+   */
+  public record Voter(
+      NodeId id, String name, Condition condition, long term, long index, String cut) {
+
+    private static final Comparator<Voter> BY_END =
+        Comparator.comparingLong(Voter::term).thenComparingLong(Voter::index);
+
+    /** One whose log is not known. */
+    public static Voter of(NodeId id, String name, Condition condition) {
+      return new Voter(id, name, condition, 0, 0, "");
+    }
+
+    /**
+     * One that has answered a manager of that epoch.
+     *
+     * @param notOurs epochs that were begun while the asking one had a leader, and so lack its
+     *     writes
+     */
+    public static Voter of(
+        NodeId id, String name, ManagerLife life, Epoch asking, List<Epoch> notOurs) {
+      if (!life.epoch().equals(asking)) {
+        boolean follows = life.count() > asking.count() && !notOurs.contains(life.epoch());
+        return of(id, name, follows ? Condition.RECREATED : Condition.OFF);
+      }
+      if (life.led().isEmpty() || life.hasLeader()) {
+        return of(id, name, life.hasLeader() ? Condition.LED : Condition.UNKNOWN);
+      }
+      Optional<ManagerLife.LogFault> fault = life.logFault();
+      if (fault.isEmpty() && life.lastIndex() > 0) {
+        return new Voter(id, name, Condition.WHOLE, life.lastTerm(), life.lastIndex(), "");
+      }
+      boolean setAside = fault.filter(ManagerLife.LogFault::setAside).isPresent();
+      return fault
+          .flatMap(ManagerLife.LogFault::lost)
+          .map(lost -> new Voter(id, name, Condition.CUT, lost.term(), lost.index(), lost.name()))
+          .orElseGet(() -> of(id, name, setAside ? Condition.SET_ASIDE : Condition.STOPPED));
+    }
+
+    /** For an older version, which names its damaged entry only in its votes. */
+    public Voter withCut(String named) {
+      return is(Condition.WHOLE)
+          ? new Voter(id, name, Condition.CUT, term, index + 1, named)
+          : this;
+    }
+
+    public boolean is(Condition... any) {
+      return List.of(any).contains(condition);
+    }
+  }
+
+  private final List<Voter> voters;
+  private final List<Voter> readable;
+
+  private Leaderless(Collection<Voter> voters) {
+    this.voters = voters.stream().sorted(Comparator.comparing(Voter::name)).toList();
+    this.readable = all(Condition.WHOLE, Condition.CUT);
+  }
+
+  /**
+   * What to do.
+   *
+   * @param voters all, the advising manager among them if it is one
+   * @param self the advising manager
+   */
+  public static String advice(Collection<Voter> voters, NodeId self) {
+    Leaderless found = new Leaderless(voters);
+    return voters.isEmpty() ? "" : found.elsewhere(self).orElseGet(found::steps);
+  }
+
+  /** The name of a manager in the advice. */
+  public static String name(Optional<ClusterState> state, NodeId id, Optional<String> address) {
+    return state
+        .flatMap(known -> known.nodes().get(id))
+        .map(Node::hostname)
+        .filter(hostname -> !hostname.isEmpty())
+        .map(hostname -> hostname + address.map(at -> " (" + at + ")").orElse(""))
+        .or(() -> address)
+        .orElse(id.value());
+  }
+
+  /** The swarm goes on without this manager. */
+  private Optional<String> elsewhere(NodeId self) {
+    List<Voter> led = all(Condition.LED);
+    if (!led.isEmpty()) {
+      return Optional.of(
+          ("There is a leader for %s: run your commands there. If this manager does not follow"
+                  + " within a minute, open the cluster port and the Raft port between it and the"
+                  + " leader.")
+              .formatted(names(led)));
+    }
+    return all(Condition.RECREATED).stream()
+        .findFirst()
+        .map(
+            other ->
+                "The swarm was recreated with --force-new-cluster without this manager. On %s %s"
+                    .formatted(other.name(), readmit(List.of(self))));
+  }
+
+  private String steps() {
+    List<String> sentences = new ArrayList<>();
+    if (canElect()) {
+      sentences.add(
+          ("Enough managers run to elect a leader. If there is none within a minute, open the"
+                  + " Raft port between %s.")
+              .formatted(names(readable)));
+    }
+    say(sentences, Condition.OFF, "Start the managers that are missing: %s.");
+    say(sentences, Condition.LOCKED, "Run \"docker swarm unlock\" on %s.");
+    say(
+        sentences,
+        Condition.STOPPED,
+        "The Raft log is not running on %s: see \"docker info\" there.");
+    say(sentences, Condition.SET_ASIDE, "The Raft log is damaged on %s.");
+    if (!canElect() && all(Condition.LOCKED, Condition.UNKNOWN).isEmpty()) {
+      List<Voter> absent = all(Condition.OFF, Condition.STOPPED);
+      sentences.add(
+          (absent.isEmpty()
+                  ? "No leader can be elected, so "
+                  : "Only if you cannot bring back " + names(absent) + ", ")
+              + lastResort());
+    }
+    return String.join(" ", sentences);
+  }
+
+  private void say(List<String> sentences, Condition condition, String sentence) {
+    if (!all(condition).isEmpty()) {
+      sentences.add(sentence.formatted(names(all(condition))));
+    }
+  }
+
+  private boolean canElect() {
+    return all(Condition.WHOLE).stream().anyMatch(candidate -> votesFor(candidate) >= quorum());
+  }
+
+  private long votesFor(Voter candidate) {
+    return readable.stream().filter(voter -> Voter.BY_END.compare(voter, candidate) <= 0).count();
+  }
+
+  private int quorum() {
+    return voters.size() / 2 + 1;
+  }
+
+  private String lastResort() {
+    return readable.stream()
+        .max(BEST)
+        .map(best -> best.is(Condition.CUT) ? acceptCut(best) : force(best))
+        .orElse(
+            "restore a backup on one manager, and run \"docker swarm init --force-new-cluster\""
+                + " there. This loses all acknowledged writes since the backup. Without a backup,"
+                + " run \"docker swarm leave --force\" on each node and create a new swarm.");
+  }
+
+  private static String acceptCut(Voter best) {
+    return ("restart %s once with --accept-cut=%s. This discards the damaged last entry of its Raft"
+            + " log, and can lose acknowledged writes.")
+        .formatted(best.name(), best.cut());
+  }
+
+  private String force(Voter best) {
+    // Each quorum has a member among so many logs. But these may not know of a newer voter.
+    boolean meetsEachQuorum = readable.size() > voters.size() - quorum();
+    List<NodeId> running =
+        all(Condition.SET_ASIDE, Condition.CUT, Condition.WHOLE).stream()
+            .filter(other -> !other.equals(best))
+            .map(Voter::id)
+            .toList();
+    return "run \"docker swarm init --force-new-cluster\" on %s. %s%s"
+        .formatted(
+            best.name(),
+            meetsEachQuorum
+                ? "It has all acknowledged writes, unless a manager joined while it was away."
+                : "This can lose acknowledged writes: those that had not reached that manager.",
+            running.isEmpty() ? "" : " Then, on the same manager, " + readmit(running));
+  }
+
+  private static String readmit(List<NodeId> managers) {
+    String ids = managers.stream().map(NodeId::value).collect(Collectors.joining(" "));
+    return ("run \"docker node demote %s\", wait until \"docker info\" on each demoted node shows"
+            + " no error, and run \"docker node promote %s\".")
+        .formatted(ids, ids);
+  }
+
+  private List<Voter> all(Condition... any) {
+    return voters.stream().filter(voter -> voter.is(any)).toList();
+  }
+
+  private static String names(List<Voter> some) {
+    return some.stream().map(Voter::name).collect(Collectors.joining(", "));
+  }
+}

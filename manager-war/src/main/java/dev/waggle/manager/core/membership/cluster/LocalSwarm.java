@@ -1,0 +1,113 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.model.id.NodeId;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * This node's part in a swarm, as {@code /info} shows it.
+ *
+ * @param address advertised address without port, empty outside a swarm
+ * @param controlAvailable whether this node is a manager that can be asked
+ * @param error why it is in trouble, empty when it is not
+ * @param managers all known managers, itself included
+ * @param warnings what an operator should know though it works
+ */
+public record LocalSwarm(
+    State state,
+    Optional<NodeId> nodeId,
+    String address,
+    boolean controlAvailable,
+    String error,
+    List<RemoteManager> managers,
+    List<String> warnings) {
+  public LocalSwarm {
+    managers = List.copyOf(managers);
+    warnings = List.copyOf(warnings);
+  }
+
+  public LocalSwarm(
+      State state,
+      Optional<NodeId> nodeId,
+      String address,
+      boolean controlAvailable,
+      String error,
+      List<RemoteManager> managers) {
+    this(state, nodeId, address, controlAvailable, error, managers, List.of());
+  }
+
+  /** In no swarm. */
+  public static final LocalSwarm INACTIVE =
+      new LocalSwarm(State.INACTIVE, Optional.empty(), "", false, "", List.of());
+
+  /** What Docker tells whoever asks a node outside a swarm. */
+  public static final String IN_NO_SWARM =
+      "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to"
+          + " connect this node to swarm and try again.";
+
+  /** What Docker tells whoever asks a worker for what managers know. */
+  public static final String WORKER_CANNOT_TELL =
+      "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster"
+          + " state. Please run this command on a manager node or promote the current node to a"
+          + " manager.";
+
+  /** What Docker tells while a manager does not know the swarm yet. */
+  public static final String MANAGER_IS_PREPARED =
+      "This node is not a swarm manager. Manager is being prepared or has trouble connecting to the"
+          + " cluster.";
+
+  /** What Docker tells whoever asks a locked manager. */
+  public static final String IS_LOCKED =
+      "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"docker"
+          + " swarm unlock\" to unlock it.";
+
+  /** A manager at that address which waits for its unlock key. */
+  public static LocalSwarm locked(String address) {
+    return new LocalSwarm(State.LOCKED, Optional.empty(), address, false, IS_LOCKED, List.of());
+  }
+
+  /** With these shown, too. */
+  public LocalSwarm withWarnings(Collection<String> more) {
+    return more.isEmpty()
+        ? this
+        : new LocalSwarm(
+            state,
+            nodeId,
+            address,
+            controlAvailable,
+            error,
+            managers,
+            Stream.concat(warnings.stream(), more.stream()).toList());
+  }
+
+  /** States of a node as the API names them. */
+  public enum State {
+    INACTIVE("inactive"),
+    PENDING("pending"),
+    ACTIVE("active"),
+    ERROR("error"),
+    LOCKED("locked");
+
+    private final String word;
+
+    State(String word) {
+      this.word = word;
+    }
+
+    public String word() {
+      return word;
+    }
+  }
+
+  /** A manager's id and address with port. */
+  public record RemoteManager(String nodeId, String addr) {}
+
+  /** The value of the header {@code Swarm} of {@code /_ping}. */
+  public String pingWord() {
+    return state == State.ACTIVE
+        ? (controlAvailable ? "active/manager" : "active/worker")
+        : state.word();
+  }
+}

@@ -1,0 +1,99 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.manager.core.membership.cluster.NewCluster.Addresses;
+import dev.waggle.manager.core.membership.cluster.NewCluster.Authority;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.node.NodeStatus;
+import dev.waggle.model.spec.NodeSpec;
+import dev.waggle.model.spec.cluster.ClusterSpec;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** The objects that a swarm and its nodes begin as. */
+final class NewObjects {
+  private static final long FIRST_EPOCH = 1;
+
+  private NewObjects() {}
+
+  static Cluster cluster(NewCluster founded, DecisionContext context) {
+    Addresses addresses = founded.addresses().orDefault();
+    ClusterSpec spec = ClusterSpecs.initial(founded.spec());
+    return new Cluster(
+        founded.id(),
+        Version.NONE,
+        context.wallClock(),
+        context.wallClock(),
+        spec,
+        founded.authority().tlsInfo(),
+        false,
+        addresses.pool(),
+        addresses.subnetSize(),
+        addresses.dataPathPort(),
+        Optional.of(founded.authority().tokens()),
+        bookkeeping(
+            founded.authority(),
+            spec.externalCas().isEmpty() ? Features.BASE_FORMAT : Feature.EXTERNAL_CA.format()));
+  }
+
+  private static Cluster.Bookkeeping bookkeeping(Authority authority, long format) {
+    return new Cluster.Bookkeeping(
+        authority.keyPem(),
+        authority.certPem(),
+        authority.tokens().worker(),
+        authority.tokens().manager(),
+        Optional.empty(),
+        Optional.empty(),
+        0,
+        FIRST_EPOCH,
+        format,
+        RaftIds.FIRST + 1,
+        Map.of(),
+        Cluster.Settings.DEFAULT,
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** Not ready before its agent has opened a session. */
+  static Node node(NewNode joining, Optional<String> raftId, long epoch, DecisionContext context) {
+    return new Node(
+        joining.id(),
+        Version.NONE,
+        context.wallClock(),
+        context.wallClock(),
+        NodeSpec.of(joining.role(), joining.availability()),
+        joining.description(),
+        NodeStatus.of(NodeState.UNKNOWN),
+        Optional.empty(),
+        new Node.Bookkeeping(
+            Node.Bookkeeping.ACCEPTED,
+            Optional.of(joining.certificatePem()),
+            raftId,
+            joining.raftAddr(),
+            Optional.of(joining.clusterAddr()),
+            OptionalLong.empty(),
+            joining.role(),
+            Optional.empty(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            OptionalLong.empty(),
+            OptionalLong.of(epoch),
+            Optional.empty(),
+            OptionalLong.empty(),
+            Optional.empty(),
+            Optional.empty()));
+  }
+}

@@ -1,0 +1,28 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.model.object.Cluster;
+import java.util.Optional;
+
+/** What a rehearsal of a restore says of itself. */
+public final class Rehearsals {
+  private static final String END =
+      "End it with \"docker swarm leave --force\". To restore in earnest, then run \"waggle restore\" without --rehearse.";
+
+  public static final String NOTICE =
+      "This swarm is a rehearsal of a restore. It starts no task and calls no node, and its tasks are shown as the backup has them. "
+          + END;
+
+  private Rehearsals() {}
+
+  /** The {@link #NOTICE}; empty in any other swarm. */
+  public static Optional<String> notice(ClusterState state) {
+    return state.cluster().filter(Cluster::rehearses).map(any -> NOTICE);
+  }
+
+  public static Rejection refusal(String what) {
+    return Rejection.failedPrecondition(
+        "this swarm is a rehearsal of a restore, so " + what + ". " + END);
+  }
+}

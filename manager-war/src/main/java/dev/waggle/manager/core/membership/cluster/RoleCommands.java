@@ -1,0 +1,171 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.node.NodeStatus;
+import dev.waggle.model.spec.NodeSpec;
+import dev.waggle.model.spec.Role;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** What the managers' own machinery writes about roles and seats; each may be repeated. */
+public final class RoleCommands {
+  private RoleCommands() {}
+
+  /** The voter of a demoted manager is gone: its next certificate is a worker's. */
+  public static Command<NodeId> demoted(NodeId id) {
+    return (draft, context) ->
+        ClusterCommands.withNode(
+            draft,
+            id,
+            node -> {
+              if (RoleStep.isBeingDemoted(node)) {
+                Node.Bookkeeping worker =
+                    node.bookkeeping()
+                        .withObservedRole(Role.WORKER)
+                        .withMembership(Node.Bookkeeping.ACCEPTED)
+                        .withDemotedEpoch(OptionalLong.of(ClusterCommands.epoch(draft)));
+                draft.put(node.withBookkeeping(worker).withUpdatedAt(context.wallClock()));
+              }
+              return Verdict.accepted(id);
+            });
+  }
+
+  /**
+   * Gives a manager that lost its log a new identity in it; the voter of its old one is evicted.
+   */
+  public static Command<Admitted> readmit(NodeId manager) {
+    return (draft, context) ->
+        ClusterCommands.withCluster(
+            draft,
+            cluster ->
+                ClusterCommands.withNode(
+                    draft, manager, node -> readmit(cluster, node, draft, context)));
+  }
+
+  private static Verdict<Admitted> readmit(
+      Cluster cluster, Node node, Draft draft, DecisionContext context) {
+    if (node.bookkeeping().raftId().isEmpty()) {
+      return Verdict.refused(
+          Rejection.failedPrecondition("node " + node.id() + " is not a manager"));
+    }
+    Optional<String> raftId = Optional.of(RaftNumbers.next(draft, cluster, node.id(), context));
+    draft.put(
+        node.withBookkeeping(node.bookkeeping().withRaft(raftId, node.bookkeeping().raftAddr()))
+            .withUpdatedAt(context.wallClock()));
+    return Verdict.accepted(new Admitted(node.id(), raftId));
+  }
+
+  /**
+   * One manager's data alone have become the next epoch of the swarm. Services, tasks and nodes
+   * stay as they are; the other managers lose their seats, and come back only by demotion or a new
+   * join. That one is a manager from then on, whatever its role was about to become: nobody else
+   * could promote it.
+   *
+   * @param self that manager; refused if its node was removed
+   * @param epoch the number of the new epoch
+   * @param clusterAddr where the manager is reached now
+   * @param seat by which it votes, and where its part of the log is reached now
+   */
+  public static Command<NodeId> forced(
+      NodeId self, long epoch, String clusterAddr, RaftSeat.Voter seat) {
+    return (draft, context) ->
+        ClusterCommands.withCluster(
+            draft,
+            cluster ->
+                ClusterCommands.withNode(
+                    draft,
+                    self,
+                    node -> {
+                      draft.put(
+                          cluster
+                              .withBookkeeping(inEpoch(cluster.bookkeeping(), epoch, context))
+                              .withUpdatedAt(context.wallClock()));
+                      draft.state().nodes().stream()
+                          .filter(other -> !other.id().equals(self))
+                          .filter(other -> other.bookkeeping().raftId().isPresent())
+                          .toList()
+                          .forEach(other -> draft.put(unseated(other, context)));
+                      draft.put(seated(node, clusterAddr, seat, context));
+                      // The others may have ended them while this manager was cut off.
+                      draft.state().consoleSessions().stream().toList().forEach(draft::remove);
+                      return Verdict.accepted(self);
+                    }));
+  }
+
+  /**
+   * The new epoch calls the nodes that an earlier restore still misses. With that restore's age, a
+   * node that has heard its leader since would refuse the only swarm.
+   */
+  private static Cluster.Bookkeeping inEpoch(
+      Cluster.Bookkeeping kept, long epoch, DecisionContext context) {
+    Optional<Cluster.Restoration> afresh =
+        kept.restoration()
+            .map(was -> was.withRestoredAt(was.restoredAt().map(then -> context.wallClock())))
+            .map(was -> was.withRival(Optional.empty()));
+    return kept.withEpoch(epoch).withRestoration(afresh);
+  }
+
+  /**
+   * A manager is reached at other addresses than before; its seat in the log stays.
+   *
+   * @param host that of the cluster port
+   */
+  public static Command<NodeId> moved(
+      NodeId manager, String host, String clusterAddr, String raftAddr) {
+    return (draft, context) ->
+        ClusterCommands.withNode(
+            draft, manager, node -> moved(node, host, clusterAddr, raftAddr, draft, context));
+  }
+
+  private static Verdict<NodeId> moved(
+      Node node,
+      String host,
+      String clusterAddr,
+      String raftAddr,
+      Draft draft,
+      DecisionContext context) {
+    Node.Bookkeeping kept = node.bookkeeping();
+    if (kept.raftId().isEmpty()) {
+      return Verdict.refused(
+          Rejection.failedPrecondition("node " + node.id() + " is not a manager"));
+    }
+    Node.Bookkeeping now =
+        kept.withRaft(kept.raftId(), Optional.of(raftAddr)).withClusterAddr(clusterAddr);
+    if (!now.equals(kept)) {
+      NodeStatus status = node.status();
+      draft.put(
+          node.withBookkeeping(now)
+              .withStatus(new NodeStatus(status.state(), status.message(), Optional.of(host)))
+              .withUpdatedAt(context.wallClock()));
+    }
+    return Verdict.accepted(node.id());
+  }
+
+  private static Node seated(
+      Node node, String clusterAddr, RaftSeat.Voter seat, DecisionContext context) {
+    Node.Bookkeeping now =
+        node.bookkeeping()
+            .withObservedRole(Role.MANAGER)
+            .withMembership(Node.Bookkeeping.ACCEPTED)
+            .withRaft(Optional.of(seat.raftId()), Optional.of(seat.addr()))
+            .withClusterAddr(clusterAddr);
+    NodeSpec wanted =
+        node.spec().wantedRole() == Role.MANAGER ? node.spec() : node.spec().withRole(Role.MANAGER);
+    return now.equals(node.bookkeeping()) && wanted.equals(node.spec())
+        ? node
+        : node.withSpec(wanted).withBookkeeping(now).withUpdatedAt(context.wallClock());
+  }
+
+  private static Node unseated(Node node, DecisionContext context) {
+    return node.withBookkeeping(node.bookkeeping().withRaft(Optional.empty(), Optional.empty()))
+        .withUpdatedAt(context.wallClock());
+  }
+}

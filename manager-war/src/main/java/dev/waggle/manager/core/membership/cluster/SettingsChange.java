@@ -1,0 +1,95 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Cluster;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * New values for settings that Docker does not have; what is not named stays.
+ *
+ * @param grace how long a node whose process is silent is waited for while its machine answers; 5 s
+ *     to 24 h
+ * @param rebalance whether tasks of all services that are safe may move
+ * @param cleanup whether nodes remove unused images that they have pulled
+ * @param cleanupAfter how long such an image must have been unused; at least a minute
+ * @param ipv6 whether published ports answer on IPv6
+ */
+public record SettingsChange(
+    Optional<Duration> grace,
+    Optional<Boolean> rebalance,
+    Optional<Boolean> cleanup,
+    Optional<Duration> cleanupAfter,
+    Optional<Boolean> ipv6) {
+  private static final Duration SHORTEST = Duration.ofSeconds(5);
+  private static final Duration LONGEST = Duration.ofHours(24);
+  private static final Duration SOONEST_CLEANUP = Duration.ofMinutes(1);
+
+  /**
+   * Makes the change; answers the settings that hold now.
+   *
+   * @throws RejectedException 400 when nothing is named or a value is out of its range
+   */
+  public Command<Cluster.Settings> command() {
+    faults().ifPresent(SettingsChange::refuse);
+    return (draft, context) ->
+        ClusterCommands.withCluster(
+            draft,
+            cluster -> {
+              Cluster.Settings before = cluster.bookkeeping().settings();
+              Cluster.Settings after =
+                  new Cluster.Settings(
+                      grace.orElse(before.grace()),
+                      rebalance.orElse(before.rebalance()),
+                      cleanup.orElse(before.cleanup()),
+                      cleanupAfter.orElse(before.cleanupAfter()),
+                      ipv6.orElse(before.ipv6()));
+              Optional<Rejection> refusal =
+                  after.needPolicies() || (after.ipv6() && !before.ipv6())
+                      ? Features.require(draft, context, Feature.POLICIES)
+                      : Optional.empty();
+              if (refusal.isPresent()) {
+                return Verdict.refused(refusal.get());
+              }
+              // A manager that once ran an older version may have lost IPv6 while the others have
+              // it.
+              if (!after.equals(before) || ipv6.isPresent()) {
+                Cluster raised = draft.state().cluster().orElseThrow();
+                draft.put(
+                    raised
+                        .withBookkeeping(raised.bookkeeping().withSettings(after))
+                        .withUpdatedAt(context.wallClock()));
+              }
+              return Verdict.accepted(after);
+            });
+  }
+
+  private Optional<Rejection> faults() {
+    if (grace.isEmpty()
+        && rebalance.isEmpty()
+        && cleanup.isEmpty()
+        && cleanupAfter.isEmpty()
+        && ipv6.isEmpty()) {
+      return Optional.of(
+          Rejection.badParameter(
+              "nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter or IPv6"));
+    }
+    if (grace.filter(g -> g.compareTo(SHORTEST) < 0 || g.compareTo(LONGEST) > 0).isPresent()) {
+      return Optional.of(
+          Rejection.badParameter("invalid Grace: must be between 5 seconds and 24 hours"));
+    }
+    if (cleanupAfter.filter(after -> after.compareTo(SOONEST_CLEANUP) < 0).isPresent()) {
+      return Optional.of(Rejection.badParameter("invalid CleanupAfter: must be at least 1 minute"));
+    }
+    return Optional.empty();
+  }
+
+  private static void refuse(Rejection rejection) {
+    throw new RejectedException(rejection);
+  }
+}

@@ -1,0 +1,51 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Unlock keys in Docker's form: a prefix, then 32 bytes in base64 without padding. */
+public final class UnlockKeys {
+  private static final String PREFIX = "SWMKEY-1-";
+  private static final int BYTES = 32;
+  private static final int BASE = 36;
+
+  private UnlockKeys() {}
+
+  /**
+   * @param ids random ones in base 36; three of them have 380 bits, of which the last 256 are taken
+   */
+  public static String fresh(Supplier<String> ids) {
+    String digits = ids.get() + ids.get() + ids.get();
+    byte[] key = new byte[BYTES];
+    for (int digit = 0; digit < digits.length(); digit++) {
+      int carry = Character.digit(digits.charAt(digit), BASE);
+      for (int at = BYTES - 1; at >= 0; at--) {
+        carry += BASE * Byte.toUnsignedInt(key[at]);
+        key[at] = (byte) carry;
+        carry >>= Byte.SIZE;
+      }
+    }
+    return text(key);
+  }
+
+  public static String text(byte[] key) {
+    return PREFIX + Base64.getEncoder().withoutPadding().encodeToString(key);
+  }
+
+  /**
+   * The bytes of a key, however many; empty if the text has not the form. The docker command sends
+   * the end of the line with it.
+   */
+  public static Optional<byte[]> parse(String typed) {
+    String text = typed.strip();
+    if (!text.startsWith(PREFIX) || text.endsWith("=")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(Base64.getDecoder().decode(text.substring(PREFIX.length())));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}

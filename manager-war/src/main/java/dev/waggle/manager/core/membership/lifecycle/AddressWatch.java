@@ -1,0 +1,167 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Failed;
+import dev.waggle.manager.core.membership.lifecycle.LocalStatus.Notice;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
+import dev.waggle.model.object.Node;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Keeps the advertised address current when the machine's addresses change. One of several managers
+ * moves only after the leader has reached it at the new address and stored that. After a power cut
+ * no machine may have its address yet, and the managers would never find each other.
+ */
+final class AddressWatch implements Flows.Watch {
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+  private static final Duration AFTER_REFUSAL = Duration.ofSeconds(30);
+  private static final String GONE =
+      "WARNING: This node advertises %s, an address that this machine does not have. If other nodes"
+          + " cannot reach it there and the address does not come back, run \"docker swarm init"
+          + " --force-new-cluster --advertise-addr ADDRESS\" on the only manager, or on one manager"
+          + " of a swarm that has lost quorum. In all other cases, leave the swarm and join it again.";
+  private static final String UNREADABLE =
+      "WARNING: This node cannot check or store its advertise address, and is retrying: ";
+
+  private final LocalNode node;
+  private Optional<Listeners> seen = Optional.empty();
+  private long reportAgainNanos;
+
+  AddressWatch(LocalNode node) {
+    this.node = node;
+  }
+
+  /**
+   * A node starts where it was, whatever the machine has. It only notes that an address which an
+   * older version has stored is the machine's own.
+   */
+  static Flow atStart(LocalNode node) {
+    NodeIdentity self = node.self();
+    return flow()
+        .ask(
+            new MachineAddresses(self),
+            machine ->
+                self.stage() == Stage.MEMBER
+                        && isSamePlace(machine.fitting(), self.listeners())
+                        && !machine.fitting().equals(self.listeners())
+                    ? warn(self, machine).run(new Save(self.withListeners(machine.fitting())))
+                    : warn(self, machine));
+  }
+
+  @Override
+  public Duration period() {
+    return PERIOD;
+  }
+
+  @Override
+  public Flow poll() {
+    if (!mayMove()) {
+      return flow();
+    }
+    Listeners before = node.self().listeners();
+    return flow()
+        .ask(new MachineAddresses(node.self()), machine -> mayMove() ? compare(machine) : flow())
+        .onFailure(
+            failure -> flow().show(Notice.ADDRESS, Optional.of(UNREADABLE + failure.getMessage())))
+        .then(() -> isSamePlace(before, node.self().listeners()) ? flow() : NodeStart.again(node));
+  }
+
+  private boolean mayMove() {
+    return node.facts().identity().filter(self -> self.stage() == Stage.MEMBER).isPresent()
+        && !node.facts().isLocked();
+  }
+
+  /** Nothing moves before two polls in a row have found the same. */
+  private Flow compare(Whereabouts machine) {
+    NodeIdentity self = node.self();
+    Listeners fitting = machine.fitting();
+    boolean differs = !isSamePlace(fitting, self.listeners());
+    boolean lasts = differs && seen.equals(Optional.of(fitting));
+    seen = differs ? Optional.of(fitting) : Optional.empty();
+    Flow warned = warn(self, machine);
+    if (!lasts) {
+      if (isNews(self) && !machine.gone()) {
+        return warned.then(() -> report(self.listeners(), Flow::flow));
+      }
+      reportAgainNanos = 0;
+      return warned;
+    }
+    if (isFree(self)) {
+      return move(fitting);
+    }
+    // Nobody could check the leader's new address, and the old one still works.
+    return node.facts().leads() && !machine.gone()
+        ? warned
+        : warned.then(() -> report(fitting, () -> mayMove() ? move(fitting) : flow()));
+  }
+
+  private static Flow warn(NodeIdentity self, Whereabouts machine) {
+    return flow()
+        .show(
+            Notice.ADDRESS,
+            self.seat()
+                .filter(any -> machine.gone())
+                .map(any -> GONE.formatted(LocalStatus.host(self.listeners().advertise()))));
+  }
+
+  private static boolean isSamePlace(Listeners a, Listeners b) {
+    return a.listen().equals(b.listen())
+        && a.advertise().equals(b.advertise())
+        && a.raft().equals(b.raft());
+  }
+
+  /** Whether no other manager has to find this node. */
+  private static boolean isFree(NodeIdentity self) {
+    return self.seat().map(seat -> seat.isAlone() && self.otherManagers().isEmpty()).orElse(true);
+  }
+
+  /** Whether the state has this manager at other addresses than those that it listens on. */
+  private boolean isNews(NodeIdentity self) {
+    return node.facts()
+        .applied()
+        .filter(any -> node.facts().hasLeader())
+        .flatMap(state -> state.nodes().get(self.nodeId()))
+        .map(Node::bookkeeping)
+        .filter(kept -> kept.raftId().equals(self.seat().map(RaftSeat::raftId)))
+        .filter(
+            kept ->
+                !kept.clusterAddr().equals(Optional.of(self.listeners().advertise()))
+                    || !kept.raftAddr().equals(Optional.of(self.listeners().raft())))
+        .isPresent();
+  }
+
+  private Flow report(Listeners where, Supplier<Flow> stored) {
+    if (node.state() instanceof Failed || !node.isPast(reportAgainNanos)) {
+      return flow();
+    }
+    return flow()
+        .ask(
+            new ReportAddresses(node.self(), where),
+            taken -> {
+              reportAgainNanos = taken ? 0 : node.after(AFTER_REFUSAL);
+              return taken ? stored.get() : flow();
+            });
+  }
+
+  private Flow move(Listeners to) {
+    NodeIdentity self = node.self();
+    seen = Optional.empty();
+    return flow()
+        .log(
+            Level.INFO,
+            "this node's advertise address changed to %s from %s"
+                .formatted(to.advertise(), self.listeners().advertise()))
+        .run(new Save(Roster.withOwnAddresses(self.withListeners(to))));
+  }
+}

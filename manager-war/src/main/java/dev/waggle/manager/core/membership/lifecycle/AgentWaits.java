@@ -1,0 +1,61 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.membership.cluster.SwarmMembership;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentHoldsAnything;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.id.ClusterId;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Optional;
+
+/** What init, join and leave wait for at their end. The agent tells it only by its files. */
+final class AgentWaits {
+  private static final Duration POLL = Duration.ofMillis(25);
+
+  /** Three default grace periods. An engine that is down must not hold up the answer for longer. */
+  private static final Duration CLEAN_UP = Duration.ofSeconds(30);
+
+  private AgentWaits() {}
+
+  static Flow session(LocalNode node, long deadline) {
+    return flow()
+        .ask(
+            new AgentFence(),
+            fence -> {
+              Optional<ClusterId> swarm = node.facts().identity().map(NodeIdentity::clusterId);
+              if (swarm.isPresent() && fence.map(Fence::swarm).equals(swarm)) {
+                return flow();
+              }
+              return swarm.isEmpty() || node.isPast(deadline)
+                  ? flow().fail(new RejectedException(SwarmMembership.JOIN_TIMEOUT))
+                  : flow().pause(POLL).then(() -> session(node, deadline));
+            });
+  }
+
+  /** Whoever stops the node after this leaves nothing behind. */
+  static Flow cleanHost(LocalNode node) {
+    return cleanHost(node, node.after(CLEAN_UP));
+  }
+
+  private static Flow cleanHost(LocalNode node, long deadline) {
+    return flow()
+        .ask(
+            new AgentHoldsAnything(),
+            holds -> {
+              if (!holds || node.facts().identity().isPresent()) {
+                return flow();
+              }
+              return node.isPast(deadline)
+                  ? flow()
+                      .log(
+                          Level.WARNING,
+                          "left the swarm, but tasks or networks are still being removed: keep this node running, or run waggle clean after it has stopped")
+                  : flow().pause(POLL).then(() -> cleanHost(node, deadline));
+            });
+  }
+}

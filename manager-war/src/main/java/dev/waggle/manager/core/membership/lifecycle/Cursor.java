@@ -1,0 +1,93 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** How far a {@link Flow} has come, and what it waits for. */
+final class Cursor {
+  private final Supplier<Flow> beginning;
+  private final Deque<Flow.Op> left = new ArrayDeque<>();
+  private OptionalLong client;
+  private OptionalLong job = OptionalLong.empty();
+  private Optional<Flow.Ask<?>> asked = Optional.empty();
+  private long dueNanos;
+
+  Cursor(Supplier<Flow> beginning, OptionalLong client) {
+    this.beginning = beginning;
+    this.client = client;
+    rewind();
+  }
+
+  /** Forgets all that it has done and waits for. */
+  void rewind() {
+    left.clear();
+    left.add(new Flow.Then(beginning));
+    job = OptionalLong.empty();
+    asked = Optional.empty();
+    dueNanos = 0;
+  }
+
+  /** Those steps come next. */
+  void insert(Flow flow) {
+    for (int i = flow.ops().size() - 1; i >= 0; i--) {
+      left.addFirst(flow.ops().get(i));
+    }
+  }
+
+  Optional<Flow.Op> next() {
+    return Optional.ofNullable(left.pollFirst());
+  }
+
+  /** When it can go on; never while it waits for a job. */
+  long dueNanos() {
+    return job.isPresent() ? Long.MAX_VALUE : dueNanos;
+  }
+
+  void pauseUntil(long nanos) {
+    dueNanos = nanos;
+  }
+
+  void await(long number, Optional<Flow.Ask<?>> ask) {
+    job = OptionalLong.of(number);
+    asked = ask;
+  }
+
+  OptionalLong job() {
+    return job;
+  }
+
+  Optional<NodeQuery<?>> query() {
+    return asked.map(Flow.Ask::query);
+  }
+
+  void completed(Object answer) {
+    asked.ifPresent(ask -> left.addFirst(new Flow.Then(() -> ask.answered(answer))));
+    job = OptionalLong.empty();
+    asked = Optional.empty();
+  }
+
+  /** Skips to the flow's next handler, or else to that one. */
+  void failed(RuntimeException cause, Function<RuntimeException, Flow> otherwise) {
+    job = OptionalLong.empty();
+    asked = Optional.empty();
+    while (!left.isEmpty() && !(left.getFirst() instanceof Flow.Branch)) {
+      left.removeFirst();
+    }
+    Function<RuntimeException, Flow> handler =
+        left.pollFirst() instanceof Flow.Branch branch ? branch.failed() : otherwise;
+    left.addFirst(new Flow.Then(() -> handler.apply(cause)));
+  }
+
+  /** Empty if it has no client, or has answered. */
+  Optional<NodeEffect> reply(Optional<RuntimeException> failure) {
+    OptionalLong waiting = client;
+    client = OptionalLong.empty();
+    return waiting.isPresent()
+        ? Optional.of(new NodeEffect.Reply(waiting.getAsLong(), failure))
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.membership.backup.CallList;
+import dev.waggle.manager.core.membership.cluster.EpochRule;
+import dev.waggle.manager.core.membership.cluster.EpochRule.Told;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Superseded;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
+import dev.waggle.manager.core.membership.lifecycle.LocalStatus.Notice;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.StopLog;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Finds out whether the swarm was recreated without this manager. It asks the managers that Raft
+ * does not reach: before the log opens, and every few seconds after that. {@link EpochRule} judges.
+ */
+final class EpochWatch implements Flows.Watch {
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+  private static final Duration WITHOUT_LEADER = Duration.ofSeconds(1);
+
+  private final LocalNode node;
+
+  EpochWatch(LocalNode node) {
+    this.node = node;
+  }
+
+  @Override
+  public Duration period() {
+    return node.leader() == EpochRule.Leader.KNOWN || node.state() instanceof Worker
+        ? PERIOD
+        : WITHOUT_LEADER;
+  }
+
+  @Override
+  public Flow poll() {
+    if (node.facts().log().isEmpty()) {
+      return flow().show(Notice.SPLIT, Optional.empty());
+    }
+    // The open log keeps the survey for its advice.
+    return (node.facts().hasLeader()
+            ? flow()
+            : flow().ask(new SurveyManagers(node.self()), found -> flow()))
+        .then(() -> verdict(node, this::obey));
+  }
+
+  private Flow obey(Optional<String> superseded) {
+    return superseded
+        .filter(any -> node.facts().log().isPresent())
+        .map(EpochWatch::supersede)
+        .orElse(flow());
+  }
+
+  static Flow supersede(String why) {
+    return flow().run(new StopLog()).enter(new Superseded(why));
+  }
+
+  /** Continues with why this manager must take no part in its log; empty if nobody says so. */
+  static Flow verdict(LocalNode node, Function<Optional<String>, Flow> then) {
+    Optional<OpenLog> log = node.facts().log();
+    List<ManagerAddress> unreached =
+        others(node).stream()
+            .filter(other -> log.filter(open -> open.isReachable(other.nodeId())).isEmpty())
+            .toList();
+    return flow()
+        .ask(
+            new Epochs(unreached, false),
+            answers -> {
+              List<ManagerAddress> silent =
+                  unreached.stream().filter(other -> !answers.containsKey(other)).toList();
+              return node.leader() == EpochRule.Leader.NONE
+                  ? flow()
+                      .ask(
+                          new LockedManagers(silent, false),
+                          locked -> judge(node, told(answers), locked, then))
+                  : judge(node, told(answers), Map.of(), then);
+            });
+  }
+
+  /** Nothing is stored of what locked managers say, because it is not authenticated. */
+  private static Flow judge(
+      LocalNode node,
+      List<Told> told,
+      Map<ManagerAddress, Optional<Epoch>> locked,
+      Function<Optional<String>, Flow> then) {
+    EpochRule rule = rule(node);
+    List<Told> all = new ArrayList<>(told);
+    locked.forEach((by, epoch) -> epoch.ifPresent(its -> all.add(new Told(by.addr(), in(its)))));
+    Optional<String> superseded = rule.superseded(all);
+    // A restored swarm has its own warning.
+    boolean explained =
+        superseded.or(() -> node.facts().applied().flatMap(CallList::rivalWarning)).isPresent();
+    NodeIdentity next = node.self().withNotOurs(rule.foreign(told));
+    return (next.equals(node.self()) ? flow() : flow().run(new Save(next)))
+        .onFailure(failure -> flow().log(Level.WARNING, "cannot store a foreign epoch", failure))
+        .show(Notice.SPLIT, explained ? Optional.empty() : rule.twoSwarms(told))
+        .then(() -> then.apply(superseded));
+  }
+
+  private static ManagerLife in(Epoch epoch) {
+    return new ManagerLife(
+        epoch.count(), epoch.nonce(), Optional.of(false), 0, 0, List.of(), false, Optional.empty());
+  }
+
+  static EpochRule rule(LocalNode node) {
+    return new EpochRule(node.self().epoch(), node.self().notOurs(), node.leader());
+  }
+
+  /** Also those of an earlier epoch, which have no seat in this one. */
+  static List<ManagerAddress> others(LocalNode node) {
+    NodeIdentity self = node.self();
+    List<ManagerAddress> unseated = node.facts().applied().map(Roster::unseated).orElse(List.of());
+    return Stream.concat(self.managers().stream(), unseated.stream())
+        .distinct()
+        .filter(manager -> !manager.nodeId().equals(self.nodeId()))
+        .toList();
+  }
+
+  static List<Told> told(Map<ManagerAddress, ManagerLife> answers) {
+    return answers.entrySet().stream()
+        .map(answer -> new Told(answer.getKey().addr(), answer.getValue()))
+        .toList();
+  }
+}

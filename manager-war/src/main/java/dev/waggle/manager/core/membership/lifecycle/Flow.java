@@ -1,0 +1,132 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Mark;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * A sequence of steps as an immutable value. Building it does nothing; the {@link NodeStepper}
+ * walks it. Nothing else is decided between two of its steps, except at {@link #ask} and {@link
+ * #pause}. So what was read before one of those must be read again after it.
+ */
+record Flow(List<Flow.Op> ops) {
+  private static final Flow EMPTY = new Flow(List.of());
+
+  sealed interface Op {}
+
+  record Enter(LocalNodeState state) implements Op {}
+
+  record Alone() implements Op {}
+
+  record Show(UnaryOperator<LocalStatus> change) implements Op {}
+
+  record Run(NodeAction action) implements Op {}
+
+  record Ask<A>(NodeQuery<A> query, Function<A, Flow> then) implements Op {
+    @SuppressWarnings("unchecked") // NodeQuery.answer has checked it
+    Flow answered(Object answer) {
+      return then.apply((A) answer);
+    }
+  }
+
+  record Pause(Duration time) implements Op {}
+
+  record Then(Supplier<Flow> rest) implements Op {}
+
+  record Branch(Supplier<Flow> succeeded, Function<RuntimeException, Flow> failed) implements Op {}
+
+  record Reply(Optional<RuntimeException> failure) implements Op {}
+
+  record Log(NodeEffect.Log line) implements Op {}
+
+  /** Does nothing. */
+  static Flow flow() {
+    return EMPTY;
+  }
+
+  /** Changes the node's state, and ends whichever other flow had entered the former one. */
+  Flow enter(LocalNodeState state) {
+    return with(new Enter(state));
+  }
+
+  /** No other flow runs until this one enters a state or ends. */
+  Flow alone() {
+    return with(new Alone());
+  }
+
+  Flow show(LocalStatus.Notice notice, Optional<String> text) {
+    return show(status -> status.with(notice, text));
+  }
+
+  Flow show(UnaryOperator<LocalStatus> change) {
+    return with(new Show(change));
+  }
+
+  Flow run(NodeAction action) {
+    return with(new Run(action));
+  }
+
+  Flow mark(Step step) {
+    return run(new Mark(step));
+  }
+
+  <A> Flow ask(NodeQuery<A> query, Function<A, Flow> then) {
+    return with(new Ask<>(query, then));
+  }
+
+  Flow pause(Duration time) {
+    return with(new Pause(time));
+  }
+
+  /** Continues with what is decided when the steps so far are done. */
+  Flow then(Supplier<Flow> rest) {
+    return with(new Then(rest));
+  }
+
+  /** Continues by whether all steps so far have succeeded. A failure skips the steps after it. */
+  Flow branch(Supplier<Flow> succeeded, Function<RuntimeException, Flow> failed) {
+    return with(new Branch(succeeded, failed));
+  }
+
+  Flow onFailure(Function<RuntimeException, Flow> failed) {
+    return branch(Flow::flow, failed);
+  }
+
+  Flow fail(RuntimeException cause) {
+    return then(
+        () -> {
+          throw cause;
+        });
+  }
+
+  /** Answers the client before the flow's end. */
+  Flow reply() {
+    return with(new Reply(Optional.empty()));
+  }
+
+  /** Tells the client of a failure, if one still waits, and continues. */
+  Flow refuse(RuntimeException cause) {
+    return with(new Reply(Optional.of(cause)));
+  }
+
+  Flow log(Level level, String message) {
+    return with(new Log(new NodeEffect.Log(level, message, Optional.empty())));
+  }
+
+  Flow log(Level level, String what, RuntimeException cause) {
+    String message = what + ": " + cause.getMessage();
+    return with(new Log(new NodeEffect.Log(level, message, Optional.of(cause))));
+  }
+
+  private Flow with(Op next) {
+    List<Op> all = new ArrayList<>(ops);
+    all.add(next);
+    return new Flow(all);
+  }
+}

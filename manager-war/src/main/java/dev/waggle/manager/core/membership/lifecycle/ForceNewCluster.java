@@ -1,0 +1,197 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.cluster.EpochRule;
+import dev.waggle.manager.core.membership.cluster.RoleCommands;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Forcing;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Starting;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.CopyLog;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.DropLogCopy;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.LogStart;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.OpenClusterPort;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.PutLogBack;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.id.NodeId;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * {@code swarm init --force-new-cluster}: the swarm continues from this manager's data alone, in an
+ * epoch above all that it has seen. After a failure log and identity are what they were.
+ */
+final class ForceNewCluster {
+  private ForceNewCluster() {}
+
+  /** The node stays what it is while it asks the others, so a refusal changes nothing. */
+  static Flow begin(LocalNode node, NodeRequest.Force request) {
+    Preconditions.of(node).requireMayForce();
+    return flow()
+        .alone() // a retry of the log in between would outdate the answers
+        .ask(new Epochs(EpochWatch.others(node), true), told -> requireNoneBetter(node, told))
+        .ask(new LockedManagers(node.self().otherManagers(), true), ForceNewCluster::requireNone)
+        .ask(
+            new MachineAddresses(node.self()),
+            machine -> force(node, request.listeners().orElse(machine.fitting())))
+        .then(() -> node.state() instanceof Manager ? lock(node, request) : NodeStart.resume(node));
+  }
+
+  private static Flow requireNoneBetter(LocalNode node, Map<ManagerAddress, ManagerLife> told) {
+    Optional<OpenLog> log = node.facts().log();
+    return refuseIf(
+        EpochWatch.rule(node)
+            .forbidForce(
+                EpochWatch.told(told),
+                log.map(OpenLog::lastTerm).orElse(0L),
+                log.map(OpenLog::lastIndex).orElse(0L))
+            .map(Rejection::failedPrecondition));
+  }
+
+  private static Flow requireNone(Map<ManagerAddress, Optional<Epoch>> locked) {
+    return refuseIf(EpochRule.forbidByLocked(locked.keySet()).map(Rejection::failedPrecondition));
+  }
+
+  /** The others may have the damaged entry, so the operator must give it up by its name. */
+  private static Flow requireWholeLog(LocalNode node) {
+    String damaged = "The last entry in this manager's Raft log is damaged: nothing was changed. ";
+    return refuseIf(
+        node.facts()
+            .log()
+            .flatMap(OpenLog::lastEntryDamaged)
+            .map(advice -> Rejection.unavailable((damaged + advice).strip())));
+  }
+
+  private static Flow refuseIf(Optional<Rejection> why) {
+    return why.map(RejectedException::new).map(flow()::fail).orElse(flow());
+  }
+
+  private static Flow force(LocalNode node, Listeners listeners) {
+    return requireWholeLog(node)
+        .ask(new AgentNews(node.self()), agent -> store(node, alone(node, listeners, agent)));
+  }
+
+  private static NodeIdentity alone(LocalNode node, Listeners listeners, AgentReport agent) {
+    NodeIdentity self = node.self();
+    RaftSeat seat = self.seat().orElseThrow();
+    return self.withEpoch(self.stage() == Stage.FORCING ? self.epoch() : nextEpoch(node, agent))
+        .withStage(Stage.FORCING)
+        .withListeners(listeners)
+        .withManagers(List.of(new ManagerAddress(self.nodeId(), listeners.advertise())))
+        .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), listeners.raft()))));
+  }
+
+  /** Without a leader this node's agent could not report a later epoch that it has followed. */
+  private static Epoch nextEpoch(LocalNode node, AgentReport agent) {
+    NodeIdentity self = node.self();
+    NodeFacts facts = node.facts();
+    long highest =
+        Stream.of(
+                self.notOurs().stream().map(Epoch::count).max(Long::compare),
+                facts.applied().flatMap(ClusterState::cluster).map(c -> c.bookkeeping().epoch()),
+                facts.log().map(OpenLog::highestEpoch),
+                agent
+                    .fence()
+                    .filter(held -> held.swarm().equals(self.clusterId()))
+                    .map(Fence::epoch))
+            .flatMap(Optional::stream)
+            .reduce(self.epoch().count(), Math::max);
+    long next = highest + 1;
+    while (agent.refused().contains(next)) { // agents know an epoch only by its number
+      next++;
+    }
+    return facts.freshEpoch(next);
+  }
+
+  private static Flow store(LocalNode node, NodeIdentity next) {
+    return flow()
+        .enter(new Forcing())
+        .run(new Close(true))
+        .run(new CopyLog(node.self()))
+        .run(new Save(next))
+        .branch(
+            () -> flow().mark(Step.EPOCH_KEPT).then(() -> carryOut(node)),
+            // A full disk gets back the room that the copy took.
+            failure ->
+                (node.self().stage() == Stage.FORCING ? flow() : flow().run(new DropLogCopy()))
+                    .then(() -> undone(node, failure)));
+  }
+
+  /** After a kill each step is repeated. */
+  static Flow resume(LocalNode node) {
+    return flow()
+        .enter(new Forcing())
+        .run(new Close(true))
+        .then(() -> carryOut(node))
+        .then(() -> node.state() instanceof Manager ? flow() : NodeStart.resume(node));
+  }
+
+  /** The cluster port opens last: once others may have heard of the epoch, there is no way back. */
+  private static Flow carryOut(LocalNode node) {
+    NodeIdentity self = node.self();
+    Command<NodeId> first =
+        RoleCommands.forced(
+            self.nodeId(),
+            self.epoch().count(),
+            self.listeners().advertise(),
+            new RaftSeat.Voter(self.seat().orElseThrow().raftId(), self.listeners().raft()));
+    return flow()
+        .run(new StartLog(self, LogStart.FORCED))
+        .mark(Step.OPENED)
+        .then(() -> SoleLeadership.decide(node, first))
+        .mark(Step.EPOCH_WRITTEN)
+        .run(new OpenClusterPort(self))
+        .branch(
+            () ->
+                flow()
+                    .run(new DropLogCopy())
+                    .then(() -> NodeStart.settle(node))
+                    .enter(new Manager()),
+            failure ->
+                flow()
+                    .run(new Close(true))
+                    .run(new PutLogBack())
+                    .then(() -> undone(node, failure)));
+  }
+
+  /** Without a copy to go back to, the node fails and forces again. */
+  private static Flow undone(LocalNode node, RuntimeException failure) {
+    return node.self().stage() == Stage.FORCING
+        ? flow().fail(failure)
+        : flow()
+            .log(Level.ERROR, "--force-new-cluster failed", failure)
+            .enter(new Starting(""))
+            .refuse(failure);
+  }
+
+  /** A swarm that had autolock keeps it, and its key. A failure here leaves the new epoch alone. */
+  private static Flow lock(LocalNode node, NodeRequest.Force request) {
+    return flow()
+        .then(() -> request.autolock().map(on -> SoleLeadership.decide(node, on)).orElse(flow()))
+        .run(new FollowAutolock())
+        .onFailure(flow()::refuse);
+  }
+}

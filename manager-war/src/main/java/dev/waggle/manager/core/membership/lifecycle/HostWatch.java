@@ -1,0 +1,53 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.membership.cluster.EpochRule;
+import dev.waggle.manager.core.membership.lifecycle.LocalStatus.Notice;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows what the agent has heard, and reopens a log that has stopped on a full disk. */
+final class HostWatch implements Flows.Watch {
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+  private static final String UNLISTED =
+      "WARNING: The managers do not list this node's key. If this lasts for more than a minute, run"
+          + " \"docker swarm leave --force\" on this node and join it again. If the managers run from"
+          + " a backup, finish the restore instead.";
+
+  private final LocalNode node;
+
+  HostWatch(LocalNode node) {
+    this.node = node;
+  }
+
+  @Override
+  public Duration period() {
+    return PERIOD;
+  }
+
+  @Override
+  public Flow poll() {
+    return node.facts()
+        .identity()
+        .map(self -> flow().ask(new AgentNews(self), news -> show(self, news)))
+        .orElse(flow())
+        .ask(
+            new CheckDisk(),
+            reopen -> reopen && node.facts().log().isPresent() ? NodeStart.again(node) : flow());
+  }
+
+  private static Flow show(NodeIdentity self, AgentReport news) {
+    boolean ofThisSwarm = news.fence().map(Fence::swarm).equals(Optional.of(self.clusterId()));
+    return flow()
+        .show(status -> status.withManagers(ofThisSwarm ? news.managers() : List.of()))
+        .show(Notice.REMOVED, Optional.of(EpochRule.REMOVED).filter(any -> news.removed()))
+        .show(Notice.UNLISTED, Optional.of(UNLISTED).filter(any -> news.unlisted()));
+  }
+}

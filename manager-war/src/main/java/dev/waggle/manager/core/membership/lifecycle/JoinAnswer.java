@@ -1,0 +1,20 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.JoinGrant;
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.dispatch.NodeIdentity.Listeners;
+
+/** The result of one attempt to join, unless it is refused. */
+public sealed interface JoinAnswer {
+
+  /**
+   * @param listeners with the address at which the leader has found this node
+   */
+  record Granted(JoinGrant grant, NodeCredentials credentials, Listeners listeners)
+      implements JoinAnswer {}
+
+  /**
+   * @param reached whether these are a manager's words
+   */
+  record Unanswered(String why, boolean reached) implements JoinAnswer {}
+}

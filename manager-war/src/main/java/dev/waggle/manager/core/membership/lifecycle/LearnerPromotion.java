@@ -1,0 +1,83 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
+import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import dev.waggle.manager.core.state.ClusterState;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/**
+ * Makes a voter of a manager that has its certificate: it copies the log as a learner, then asks
+ * the leader for its seat. It retries until it votes, or is no manager any more.
+ */
+final class LearnerPromotion {
+  static final String STUCK =
+      "WARNING: This manager does not vote yet: it is copying the Raft log, or reaches no leader."
+          + " Check that a quorum of the other managers runs, and that their cluster and Raft ports are"
+          + " open. The node keeps trying until you run \"docker swarm leave --force\".";
+
+  private static final Duration RETRY = Duration.ofMillis(300);
+
+  /** Opening holds up all else, and the node may need a renewal first. */
+  private static final Duration REOPEN = Duration.ofSeconds(3);
+
+  /** While the log is being copied: such a poll asks nobody and writes nothing. */
+  private static final Duration POLL = Duration.ofMillis(25);
+
+  private LearnerPromotion() {}
+
+  static Flow begin(LocalNode node) {
+    return flow().enter(new Learner(node.state().error())).then(() -> open(node));
+  }
+
+  private static Flow open(LocalNode node) {
+    return NodeStart.open(node.self())
+        .branch(
+            () -> flow().enter(new Learner("")).then(() -> seat(node)),
+            failure ->
+                failure instanceof DamagedLogException damage
+                    ? LogRecovery.begin(node, damage)
+                    : flow()
+                        .run(new Close(true))
+                        .then(() -> retry(failure, REOPEN))
+                        .then(() -> open(node)));
+  }
+
+  private static Flow retry(RuntimeException failure, Duration after) {
+    return flow().enter(new Learner(String.valueOf(failure.getMessage()))).pause(after);
+  }
+
+  private static Flow seat(LocalNode node) {
+    if (node.facts().applied().flatMap(ClusterState::cluster).isEmpty()) {
+      return flow().pause(POLL).then(() -> seat(node));
+    }
+    NodeIdentity voter = amongVoters(node.self());
+    return (voter.equals(node.self()) ? flow() : flow().run(new Save(voter)))
+        .mark(Step.VOTERS_KEPT)
+        .ask(new TakeSeat(voter), taken -> taken ? seated(node) : flow().pause(RETRY))
+        .onFailure(failure -> retry(failure, RETRY))
+        .then(() -> node.state() instanceof Manager ? flow() : seat(node));
+  }
+
+  private static Flow seated(LocalNode node) {
+    return flow().mark(Step.SEAT_TAKEN).then(() -> NodeStart.settle(node)).enter(new Manager());
+  }
+
+  /** On disk before the leader is asked: from then on a missing log counts as damaged. */
+  private static NodeIdentity amongVoters(NodeIdentity self) {
+    RaftSeat seat = self.seat().orElseThrow();
+    RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), self.listeners().raft());
+    return seat.includesSelf()
+        ? self
+        : self.withSeat(
+            seat.withVoters(Stream.concat(seat.voters().stream(), Stream.of(own)).toList()));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.membership.cluster.EpochRule;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Failed;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
+import java.time.Duration;
+
+/** What all flows read: the facts, the status, and the little that outlasts a state. */
+final class LocalNode {
+  /** Longer than any election takes. */
+  private static final Duration ELECTION = Duration.ofMinutes(1);
+
+  private final NodeFacts facts;
+  private LocalStatus status;
+  private long leaderExpectedUntil;
+  private int failures;
+
+  LocalNode(NodeFacts facts) {
+    this.facts = facts;
+    this.status = LocalStatus.atStart(facts.identity());
+  }
+
+  NodeFacts facts() {
+    return facts;
+  }
+
+  LocalStatus status() {
+    return status;
+  }
+
+  LocalNodeState state() {
+    return status.state();
+  }
+
+  /** Only {@link Flows} calls it. */
+  void publish(LocalStatus next) {
+    LocalNodeState state = next.state();
+    if (state instanceof Worker || state instanceof Manager || state instanceof Inactive) {
+      failures = 0;
+    } else if (state instanceof Failed && !(state() instanceof Failed)) {
+      failures++;
+    }
+    status = next;
+  }
+
+  /** How often it has failed since it last worked. */
+  int failures() {
+    return failures;
+  }
+
+  /** The identity on disk, for a flow that knows that there is one. */
+  NodeIdentity self() {
+    return facts.identity().orElseThrow();
+  }
+
+  long after(Duration time) {
+    return facts.nanos() + time.toNanos();
+  }
+
+  boolean isPast(long nanos) {
+    return facts.nanos() >= nanos;
+  }
+
+  /** Notes that there is a leader, so it must be called every few seconds. */
+  EpochRule.Leader leader() {
+    if (facts.hasLeader()) {
+      leaderExpectedUntil = after(ELECTION);
+      return EpochRule.Leader.KNOWN;
+    }
+    return isPast(leaderExpectedUntil) ? EpochRule.Leader.NONE : EpochRule.Leader.JUST_LOST;
+  }
+}

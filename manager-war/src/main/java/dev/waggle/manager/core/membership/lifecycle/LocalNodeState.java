@@ -1,0 +1,73 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.NodeIdentity;
+import java.util.Optional;
+
+/**
+ * What this node is. {@code docs/design/node-lifecycle.md} has the table of transitions, and the
+ * simulation fails on one that is not in it. Nothing of this is stored: each start derives it from
+ * the identity on disk.
+ */
+public sealed interface LocalNodeState {
+
+  /** What {@code docker info} shows as the node's error; empty if there is none. */
+  default String error() {
+    return "";
+  }
+
+  /**
+   * A state that ends by itself, whatever other machines do. Requests and watches wait for its end.
+   */
+  sealed interface Transient extends LocalNodeState {}
+
+  /** In no swarm. */
+  record Inactive() implements LocalNodeState {}
+
+  /**
+   * Opens what the disk holds.
+   *
+   * @param error of the last attempt
+   */
+  record Starting(String error) implements Transient {}
+
+  /** Writes the first state of a new or restored swarm. */
+  record Founding() implements Transient {}
+
+  /**
+   * Asks a manager for its first certificate.
+   *
+   * @param last why the last attempt decided nothing
+   */
+  record Joining(PendingJoin join, Optional<JoinAnswer.Unanswered> last)
+      implements LocalNodeState {}
+
+  /** A manager that waits for its unlock key. */
+  record Locked() implements LocalNodeState {}
+
+  /** A member without a log. */
+  record Worker() implements LocalNodeState {}
+
+  /** A manager that copies the log, and does not vote yet. */
+  record Learner(String error) implements LocalNodeState {}
+
+  /** A manager that votes. */
+  record Manager() implements LocalNodeState {}
+
+  /** Takes the role or the raft id that its new certificate came with. */
+  record Switching(NodeIdentity next) implements Transient {}
+
+  /** A manager whose log is damaged, and that asks the leader for a new raft id. */
+  record Recovering(String error) implements LocalNodeState {}
+
+  /** Begins a new epoch from its own log. It may still undo that, so it accepts no write. */
+  record Forcing() implements Transient {}
+
+  /** A manager that was removed, or whose swarm was recreated without it. Its log is closed. */
+  record Superseded(String error) implements LocalNodeState {}
+
+  /** Gives up its vote, and deletes its membership. */
+  record Leaving() implements Transient {}
+
+  /** Nothing is open. It starts again after a backoff if its disk holds a membership. */
+  record Failed(String error) implements LocalNodeState {}
+}

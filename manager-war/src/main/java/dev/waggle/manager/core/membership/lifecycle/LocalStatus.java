@@ -1,0 +1,197 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.cluster.FormerManagers;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm.RemoteManager;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Forcing;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Founding;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Joining;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Starting;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Switching;
+import dev.waggle.model.net.HostAndPort;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * All that the lifecycle publishes. {@code docker info}, the health checks and the gate read it.
+ *
+ * @param sinceNanos when it entered a state of this kind
+ * @param identity as it is on disk
+ * @param managers as the agent knows them; empty before its first session
+ */
+public record LocalStatus(
+    LocalNodeState state,
+    long sinceNanos,
+    Optional<NodeIdentity> identity,
+    List<ManagerAddress> managers,
+    Map<Notice, String> notices) {
+
+  private static final Duration SUSPICIOUS = Duration.ofSeconds(30);
+
+  /** What a watch has found. It changes no state. */
+  public enum Notice {
+    REMOVED(Level.ERROR),
+    EXPIRED(Level.ERROR),
+    ADDRESS(Level.WARNING),
+    SPLIT(Level.ERROR),
+    UNLISTED(Level.WARNING);
+
+    private final Level level;
+
+    Notice(Level level) {
+      this.level = level;
+    }
+
+    private boolean isWarning() {
+      return this != REMOVED && this != EXPIRED;
+    }
+  }
+
+  public static LocalStatus atStart(Optional<NodeIdentity> identity) {
+    return new LocalStatus(new Starting(""), 0, identity, List.of(), Map.of());
+  }
+
+  LocalStatus in(LocalNodeState next, long nanos) {
+    long since = next.getClass() == state.getClass() ? sinceNanos : nanos;
+    return new LocalStatus(next, since, identity, managers, notices);
+  }
+
+  /** How many times longer it has been in this state than an election or a busy machine explain. */
+  long overdue(NodeFacts facts) {
+    return (facts.nanos() - sinceNanos) / SUSPICIOUS.toNanos();
+  }
+
+  /** What was found ends with the membership. */
+  LocalStatus as(Optional<NodeIdentity> next) {
+    return next.isPresent()
+        ? new LocalStatus(state, sinceNanos, next, managers, notices)
+        : new LocalStatus(state, sinceNanos, next, List.of(), Map.of());
+  }
+
+  LocalStatus withManagers(List<ManagerAddress> current) {
+    return new LocalStatus(state, sinceNanos, identity, List.copyOf(current), notices);
+  }
+
+  LocalStatus with(Notice notice, Optional<String> text) {
+    Map<Notice, String> next = new TreeMap<>(notices);
+    text.ifPresentOrElse(shown -> next.put(notice, shown), () -> next.remove(notice));
+    return new LocalStatus(
+        state, sinceNanos, identity, managers, Collections.unmodifiableMap(next));
+  }
+
+  boolean isSameMembership(LocalStatus other) {
+    return membership().equals(other.membership());
+  }
+
+  private Optional<List<Object>> membership() {
+    return identity.map(
+        self -> List.of(self.nodeId(), self.epoch(), self.seat().map(RaftSeat::raftId)));
+  }
+
+  /** An error or a warning is logged once, however often it is found. */
+  List<NodeEffect> newsSince(LocalStatus before) {
+    List<NodeEffect> lines = new ArrayList<>();
+    if (!state.error().isEmpty() && !state.error().equals(before.state.error())) {
+      lines.add(new NodeEffect.Log(Level.ERROR, state.error(), Optional.empty()));
+    }
+    notices.forEach(
+        (notice, text) -> {
+          if (!text.equals(before.notices.get(notice))) {
+            lines.add(new NodeEffect.Log(notice.level, text, Optional.empty()));
+          }
+        });
+    return lines;
+  }
+
+  /** Whether a manager is about to open the log that it has on disk. */
+  public boolean expectsLog(NodeFacts facts) {
+    boolean opens =
+        state instanceof Starting
+            || ((state instanceof Learner || state instanceof Forcing) && facts.log().isEmpty());
+    return opens && identity.flatMap(NodeIdentity::seat).isPresent() && !facts.isLocked();
+  }
+
+  /** Empty if there is none. */
+  public String error(NodeFacts facts) {
+    return Optional.ofNullable(notices.get(Notice.REMOVED))
+        .or(() -> Optional.of(state.error()).filter(text -> !text.isEmpty()))
+        .or(() -> facts.log().flatMap(OpenLog::failure))
+        .orElseGet(() -> notices.getOrDefault(Notice.EXPIRED, ""));
+  }
+
+  /** As {@code docker info} shows it. Any thread may call it. */
+  public LocalSwarm describe(NodeFacts facts) {
+    if (facts.isLocked()) {
+      return LocalSwarm.locked(identity.map(self -> host(self.listeners().advertise())).orElse(""));
+    }
+    Optional<NodeIdentity> shown =
+        state instanceof Switching switching ? Optional.of(switching.next()) : identity;
+    return shown.map(self -> inside(self, facts)).orElseGet(() -> outside(facts));
+  }
+
+  private LocalSwarm inside(NodeIdentity self, NodeFacts facts) {
+    boolean manager = self.seat().isPresent();
+    boolean settled = self.stage() == Stage.MEMBER && !(state instanceof Forcing);
+    Optional<OpenLog> log = facts.log();
+    String error = error(facts);
+    LocalSwarm.State working =
+        settled && (!manager || log.isPresent())
+            ? LocalSwarm.State.ACTIVE
+            : LocalSwarm.State.PENDING;
+    // Without a leader nobody could refuse it for having been demoted.
+    boolean canBeAsked =
+        log.filter(
+                open -> !open.hasLeader() || !FormerManagers.include(open.state(), self.nodeId()))
+            .isPresent();
+    List<ManagerAddress> known = manager || managers.isEmpty() ? self.managers() : managers;
+    return new LocalSwarm(
+            error.isEmpty() ? working : LocalSwarm.State.ERROR,
+            Optional.of(self.nodeId()),
+            host(self.listeners().advertise()),
+            manager && settled && canBeAsked,
+            error,
+            known.stream().map(one -> new RemoteManager(one.nodeId().value(), one.addr())).toList(),
+            notices.entrySet().stream()
+                .filter(notice -> notice.getKey().isWarning())
+                .map(Map.Entry::getValue)
+                .toList())
+        .withWarnings(
+            state instanceof Learner && overdue(facts) > 0
+                ? List.of(LearnerPromotion.STUCK)
+                : List.of());
+  }
+
+  private LocalSwarm outside(NodeFacts facts) {
+    if (state instanceof Joining joining) {
+      return new LocalSwarm(
+          LocalSwarm.State.PENDING,
+          Optional.empty(),
+          joining.join().advertise().map(LocalStatus::host).orElse(""),
+          false,
+          "",
+          List.of(new RemoteManager("", joining.join().remote())),
+          SwarmJoin.warning(joining).filter(any -> overdue(facts) > 0).stream().toList());
+    }
+    if (state.error().isEmpty() && !(state instanceof Founding)) {
+      return LocalSwarm.INACTIVE;
+    }
+    LocalSwarm.State shown =
+        state instanceof Founding ? LocalSwarm.State.PENDING : LocalSwarm.State.ERROR;
+    return new LocalSwarm(shown, Optional.empty(), "", false, state.error(), List.of());
+  }
+
+  static String host(String address) {
+    return HostAndPort.parseWithDefault(address).host();
+  }
+}

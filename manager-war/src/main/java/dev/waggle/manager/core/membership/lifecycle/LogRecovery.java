@@ -1,0 +1,64 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.cluster.Leaderless;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.SetLogAside;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
+import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import dev.waggle.manager.core.membership.raft.RaftStartException;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The recovery of a manager whose log is damaged. The log is moved aside, and the node copies a new
+ * one under a new raft id. Under the old id it would vote without the entries that it once
+ * acknowledged.
+ */
+final class LogRecovery {
+  private static final Duration RETRY = Duration.ofSeconds(1);
+
+  private LogRecovery() {}
+
+  static Flow begin(LocalNode node, DamagedLogException damage) {
+    NodeIdentity self = node.self();
+    String what = String.valueOf(damage.getMessage());
+    if (self.seat().filter(RaftSeat::isAlone).isPresent()) {
+      throw new RaftStartException(
+          "%s, and this is the only manager: restore %s from a backup, or remove it to start over"
+              .formatted(what, node.facts().directory()),
+          damage);
+    }
+    // The cluster port stays open, so that the others do not take this manager for off.
+    return flow().enter(new Recovering(what)).run(new SetLogAside()).then(() -> ask(node, what));
+  }
+
+  private static Flow ask(LocalNode node, String damage) {
+    return flow()
+        .ask(new SurveyManagers(node.self()), found -> advise(node, damage, found))
+        .ask(
+            new NewSeat(node.self()),
+            seat ->
+                seat.map(granted -> copy(node, granted))
+                    .orElseGet(() -> flow().pause(RETRY).then(() -> ask(node, damage))));
+  }
+
+  private static Flow advise(LocalNode node, String damage, List<Leaderless.Voter> found) {
+    String advice = Leaderless.advice(found, node.self().nodeId());
+    return flow()
+        .enter(
+            new Recovering(damage + ". This manager needs a leader to get a new copy. " + advice));
+  }
+
+  private static Flow copy(LocalNode node, RaftSeat seat) {
+    return flow()
+        .run(new Save(node.self().withSeat(seat).withStage(Stage.SEATING)))
+        .then(() -> LearnerPromotion.begin(node));
+  }
+}

@@ -1,0 +1,22 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import java.lang.System.Logger.Level;
+import java.util.Optional;
+
+/** What the {@link NodeStepper} asks of its driver, in order. */
+public sealed interface NodeEffect {
+
+  /** From now on the node shows this. */
+  record Publish(LocalStatus status) implements NodeEffect {}
+
+  record Perform(long job, NodeAction action) implements NodeEffect {}
+
+  record Send(long job, NodeQuery<?> query) implements NodeEffect {}
+
+  /** Nobody waits for that query any more. */
+  record Cancel(long job) implements NodeEffect {}
+
+  record Reply(long client, Optional<RuntimeException> failure) implements NodeEffect {}
+
+  record Log(Level level, String message, Optional<RuntimeException> cause) implements NodeEffect {}
+}

@@ -1,0 +1,177 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Failed;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Locked;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Starting;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Superseded;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.GreetAsLocked;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.LogStart;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.OpenClusterPort;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.OpenKeys;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ConfiguredJoin;
+import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** From what the disk holds to a state: at a start, after an unlock, and after a failure. */
+final class NodeStart {
+  private static final Duration RETRY = Duration.ofSeconds(5);
+  private static final List<Integer> BACKOFF_SECONDS = List.of(5, 5, 10, 20, 20, 20, 40, 60);
+
+  private NodeStart() {}
+
+  /** A node whose disk holds nothing joins the swarm that its options name. */
+  static Flow first(LocalNode node) {
+    if (holdsMembership(node) || node.facts().identityLost().isPresent()) {
+      return resume(node);
+    }
+    return flow()
+        .ask(
+            new ConfiguredJoin(),
+            join ->
+                join.map(asked -> SwarmJoin.save(asked).then(() -> resume(node)))
+                    .orElseGet(() -> resume(node)));
+  }
+
+  static Flow unlock(LocalNode node, OpenKeys key) {
+    return flow().run(key).enter(new Starting("")).reply().then(() -> resume(node));
+  }
+
+  /** The error stays until the node works. */
+  static Flow again(LocalNode node) {
+    String error = node.facts().log().flatMap(OpenLog::failure).orElse(node.state().error());
+    return flow().enter(new Starting(error)).then(() -> resume(node));
+  }
+
+  static Flow resume(LocalNode node) {
+    NodeFacts facts = node.facts();
+    Optional<String> lost = facts.identityLost();
+    if (lost.isPresent()) {
+      return flow().enter(new Failed(lost.get()));
+    }
+    if (facts.identity().isPresent()) {
+      return AddressWatch.atStart(node).then(() -> resume(node, node.self()));
+    }
+    return facts
+        .pendingJoin()
+        .map(join -> SwarmJoin.resume(node, join))
+        .orElseGet(() -> flow().enter(new Inactive()));
+  }
+
+  private static Flow resume(LocalNode node, NodeIdentity self) {
+    if (self.stage() == Stage.LEAVING) {
+      return SwarmLeave.resume(node);
+    } else if (SwarmFounding.isUnfinished(self)) {
+      return SwarmFounding.resume(node);
+    } else if (node.facts().isLocked()) {
+      return flow().enter(new Locked()).then(() -> greet(self));
+    } else if (self.stage() == Stage.FORCING) {
+      return ForceNewCluster.resume(node);
+    } else if (self.seat().isEmpty() || self.stage() != Stage.MEMBER) {
+      return certified(node);
+    }
+    // Two managers of an earlier epoch would be a quorum, so ask before the log opens.
+    return EpochWatch.verdict(
+        node,
+        superseded ->
+            superseded
+                .map(why -> openPort(node.self()).mark(Step.OPENED).enter(new Superseded(why)))
+                .orElseGet(() -> asManager(node)));
+  }
+
+  /** Repeats, because the port may be taken for a while. */
+  private static Flow greet(NodeIdentity self) {
+    return flow().run(new GreetAsLocked(self)).pause(RETRY).then(() -> greet(self));
+  }
+
+  private static Flow asManager(LocalNode node) {
+    return open(node.self())
+        .branch(
+            () -> flow().enter(new Manager()),
+            failure ->
+                failure instanceof DamagedLogException damage
+                    ? LogRecovery.begin(node, damage)
+                    : flow().fail(failure));
+  }
+
+  /** Continues from a stored certificate: as a worker, or as a manager that has no vote yet. */
+  static Flow certified(LocalNode node) {
+    NodeIdentity self = node.self();
+    if (self.seat().isPresent()) {
+      return LearnerPromotion.begin(node);
+    }
+    return open(self)
+        .then(() -> self.stage() == Stage.ISSUED ? settle(node) : flow())
+        .enter(new Worker());
+  }
+
+  /** Stores that nothing is left to do. */
+  static Flow settle(LocalNode node) {
+    return flow().run(new Save(node.self().withStage(Stage.MEMBER))).mark(Step.SETTLED);
+  }
+
+  /** Closes what is open, and opens the cluster port and a manager's log. */
+  static Flow open(NodeIdentity self) {
+    Flow port = openPort(self);
+    return self.seat()
+        .map(seat -> port.run(new StartLog(self, logStart(self, seat))))
+        .orElse(port)
+        .mark(Step.OPENED);
+  }
+
+  static Flow openPort(NodeIdentity self) {
+    return flow().run(new Close(self.seat().isPresent())).run(new OpenClusterPort(self));
+  }
+
+  /**
+   * A manager stores itself among the voters before it asks for a vote. A founder has told nobody
+   * of its swarm before it is settled.
+   */
+  private static LogStart logStart(NodeIdentity self, RaftSeat seat) {
+    boolean neverVoted = seat.isAlone() ? self.stage() == Stage.ISSUED : !seat.includesSelf();
+    return neverVoted ? LogStart.EXISTING_OR_EMPTY : LogStart.EXISTING;
+  }
+
+  /** Deletes what a failed init or join has stored. */
+  static Flow discard(LocalNode node) {
+    return flow()
+        .run(new Close(false))
+        .run(new Wipe())
+        // On a full disk even that fails, but then nothing may have been stored either.
+        .onFailure(failure -> holdsMembership(node) ? flow().fail(failure) : flow());
+  }
+
+  /** The end of every failure that the state's own flow does not handle. */
+  static Flow failed(LocalNode node, RuntimeException cause) {
+    return flow()
+        .log(Level.DEBUG, "a step of this node's lifecycle failed", cause)
+        .run(new Close(node.status().identity().flatMap(NodeIdentity::seat).isPresent()))
+        .onFailure(also -> flow().log(Level.WARNING, "cannot close the log and the ports", also))
+        .enter(new Failed(String.valueOf(cause.getMessage())))
+        .refuse(cause)
+        .then(() -> flow().pause(backoff(node.failures())))
+        .then(() -> holdsMembership(node) ? again(node) : flow());
+  }
+
+  private static Duration backoff(int failures) {
+    return Duration.ofSeconds(BACKOFF_SECONDS.get(Math.min(failures, BACKOFF_SECONDS.size()) - 1));
+  }
+
+  private static boolean holdsMembership(LocalNode node) {
+    return node.facts().identity().isPresent() || node.facts().pendingJoin().isPresent();
+  }
+}

@@ -1,0 +1,115 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The state machine of this node: events in, effects out. It has no thread, no clock and no I/O, so
+ * the simulation runs it as production does. Confined to one thread.
+ *
+ * <pre>
+ * trigger                     flow             leads to
+ * the process starts          NodeStart        Starting, then what the disk holds
+ * swarm init, waggle restore  SwarmFounding    Founding, Manager
+ * swarm join                  SwarmJoin        Joining, then Worker or Learner
+ * a raft id without a vote    LearnerPromotion Learner, Manager
+ * swarm unlock                NodeStart        Starting
+ * --force-new-cluster         ForceNewCluster  Forcing, Manager
+ * swarm leave                 SwarmLeave       Leaving, Inactive
+ * the log is damaged          LogRecovery      Recovering, Learner
+ * another role or raft id     Renewal          Switching, then Worker or Learner
+ * a later epoch               EpochWatch       Superseded
+ * its own removal             StateWatch       Superseded
+ * another address             AddressWatch     Starting
+ * a full disk has room        HostWatch        Starting
+ * any other failure           NodeStart        Failed, Starting
+ * </pre>
+ *
+ * <p>{@link Flows} says which flow may take a step when.
+ */
+public final class NodeStepper {
+  private final LocalNode node;
+  private final StateWatch stateWatch;
+  private final Renewal renewal;
+  private final Flows flows;
+
+  public NodeStepper(NodeFacts facts) {
+    this.node = new LocalNode(facts);
+    this.stateWatch = new StateWatch(node);
+    this.renewal = new Renewal(node);
+    this.flows =
+        new Flows(
+            node,
+            List.of(
+                stateWatch,
+                renewal,
+                new EpochWatch(node),
+                new AddressWatch(node),
+                new HostWatch(node)));
+  }
+
+  /** Before the first step a member shows its swarm already. */
+  public LocalStatus status() {
+    return node.status();
+  }
+
+  /** Decides all that can be decided now. */
+  public List<NodeEffect> step(NodeEvent event) {
+    if (event instanceof NodeEvent.Requested asked) {
+      flows.request(asked.client(), () -> flowOf(asked.request()));
+    } else if (event instanceof NodeEvent.Completed done) {
+      flows.completed(done.job(), done.answer());
+    } else if (event instanceof NodeEvent.JobFailed failed) {
+      flows.failed(failed.job(), failed.cause());
+    } else if (event instanceof NodeEvent.StateChanged) {
+      flows.wake(stateWatch);
+      if (renewal.stateChanged()) {
+        flows.wake(renewal);
+      }
+    }
+    return flows.advance();
+  }
+
+  /** When to send {@link NodeEvent.TimePassed}; empty while only the end of a job can help. */
+  public OptionalLong deadlineNanos() {
+    return flows.deadlineNanos();
+  }
+
+  private Flow flowOf(NodeRequest request) {
+    if (request instanceof NodeRequest.Found found) {
+      return SwarmFounding.begin(node, found);
+    } else if (request instanceof NodeRequest.Join join) {
+      return SwarmJoin.begin(node, join.join());
+    } else if (request instanceof NodeRequest.Force force) {
+      return ForceNewCluster.begin(node, force);
+    } else if (request instanceof NodeRequest.Leave leave) {
+      return SwarmLeave.begin(node, leave.force());
+    } else if (request instanceof NodeRequest.Unlock unlock) {
+      return NodeStart.unlock(node, unlock.key());
+    } else if (request instanceof NodeRequest.Seal) {
+      return flow().run(new FollowAutolock());
+    } else if (request instanceof NodeRequest.GoBack back) {
+      return goBack(back);
+    } else if (request instanceof NodeRequest.AwaitSession await) {
+      return AgentWaits.session(node, node.after(await.timeout()));
+    } else if (request instanceof NodeRequest.AwaitCleanHost) {
+      return AgentWaits.cleanHost(node);
+    }
+    throw new AssertionError("unreachable: " + request);
+  }
+
+  private Flow goBack(NodeRequest.GoBack back) {
+    if (!node.facts().identity().equals(Optional.of(back.expected()))) {
+      throw new RejectedException(
+          Rejection.conflict("this node's membership has just changed: run the command again"));
+    }
+    return flow().run(new Save(back.next()));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.membership.cluster.LeaveRule;
+import dev.waggle.manager.core.membership.cluster.LeaveRule.Standing;
+import dev.waggle.manager.core.membership.cluster.LocalSwarm;
+import dev.waggle.manager.core.membership.cluster.Rehearsals;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which request a node refuses in its present state, in Docker's words. A request's thread checks
+ * first, so that a refusal waits for nothing. The flow checks again when its turn has come.
+ */
+public record Preconditions(LocalStatus status, NodeFacts facts) {
+  private static final String ALREADY =
+      "This node is already part of a swarm. Use \"docker swarm leave\" to leave this swarm and"
+          + " join another one.";
+
+  static Preconditions of(LocalNode node) {
+    return new Preconditions(node.status(), node.facts());
+  }
+
+  /** For init, join and restore. */
+  public void requireInactive() {
+    if (status.describe(facts).state() != LocalSwarm.State.INACTIVE) {
+      throw unavailable(ALREADY);
+    }
+  }
+
+  public void requireMayForce() {
+    if (facts.isLocked()) {
+      throw unavailable(LocalSwarm.IS_LOCKED);
+    }
+    NodeIdentity self = status.identity().orElseThrow(() -> unavailable(LocalSwarm.IN_NO_SWARM));
+    if (self.seat().isEmpty()) {
+      throw unavailable(LocalSwarm.WORKER_CANNOT_TELL);
+    }
+    if (self.rehearsal()) {
+      throw new RejectedException(Rehearsals.refusal("it cannot become the real swarm"));
+    }
+  }
+
+  public void requireMayLeave(boolean force) {
+    Optional<String> refusal = LeaveRule.refusal(standing(), force);
+    if (refusal.isPresent()) {
+      throw unavailable(refusal.get());
+    }
+  }
+
+  private Standing standing() {
+    LocalSwarm local = status.describe(facts);
+    if (local.state() == LocalSwarm.State.INACTIVE) {
+      return new LeaveRule.Outside();
+    }
+    if (local.state() == LocalSwarm.State.LOCKED) {
+      return new LeaveRule.Locked();
+    }
+    // A manager whose log does not open has data to lose all the same.
+    return status.identity().flatMap(NodeIdentity::seat).isEmpty()
+        ? new LeaveRule.Worker()
+        : new LeaveRule.Manager(
+            local.controlAvailable(),
+            facts.log().filter(OpenLog::hasLeader).map(Preconditions::managers));
+  }
+
+  private static LeaveRule.Managers managers(OpenLog log) {
+    List<NodeId> all =
+        log.state().nodes().stream()
+            .filter(node -> node.bookkeeping().raftId().isPresent())
+            .map(Node::id)
+            .toList();
+    int reachable = (int) all.stream().filter(log::isReachable).count();
+    return new LeaveRule.Managers(reachable, all.size() - reachable, true);
+  }
+
+  private static RejectedException unavailable(String words) {
+    return new RejectedException(Rejection.unavailable(words));
+  }
+}

@@ -1,0 +1,239 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.manager.core.membership.cluster.RoleChange;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Switching;
+import dev.waggle.manager.core.membership.lifecycle.LocalStatus.Notice;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.SaveRenewed;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.SaveRole;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentRole;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.HeldCertificate;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * When this node renews its certificate, and what it becomes by the next one. It renews by age, on
+ * the monotonic clock and checked against the wall clock, and at once on a {@link RenewalSigns
+ * sign} or in a root rotation. The leader decides the role; a sign only triggers the request.
+ */
+final class Renewal implements Flows.Watch {
+  private static final Duration PERIOD = Duration.ofMillis(250);
+  private static final Duration MANAGER = Duration.ofSeconds(1);
+  private static final Duration IDLE_MANAGER = Duration.ofSeconds(5);
+
+  /** The agent learns of a change later than the log, and tells it only by a file. */
+  private static final Duration AFTER_CHANGE = Duration.ofSeconds(30);
+
+  private static final Duration FENCE_PERIOD = Duration.ofSeconds(2);
+
+  /** Failed rounds, half a minute: a swarm that starts after a long time needs some. */
+  private static final int COMPLAINS = 10;
+
+  private static final String EXPIRED =
+      "This node's certificate has expired, and no manager has renewed it yet. The node"
+          + " keeps trying. Start the managers if they are down. If they are running, leave"
+          + " the swarm and join it again.";
+
+  private final LocalNode node;
+  private final RenewalSigns signs = new RenewalSigns();
+  private final RenewalTiming timing = new RenewalTiming();
+  private Optional<Validity> held = Optional.empty();
+  private Optional<NodeIdentity> readFor = Optional.empty();
+  private long fenceDueNanos;
+  private long idleFromNanos;
+  private double chance;
+  private int failedRounds;
+  private long overdueAsked;
+  private Optional<String> answeredSign = Optional.empty();
+  private Optional<String> answeredRotation = Optional.empty();
+
+  Renewal(LocalNode node) {
+    this.node = node;
+    this.chance = node.facts().chance();
+  }
+
+  /** Somebody waits for a worker's promotion. A demotion takes effect at the leader first. */
+  @Override
+  public Duration period() {
+    boolean manages = node.status().identity().flatMap(NodeIdentity::seat).isPresent();
+    if (!manages || !timing.isFarOff(now())) {
+      return PERIOD;
+    }
+    return node.isPast(idleFromNanos) && node.facts().hasLeader() ? IDLE_MANAGER : MANAGER;
+  }
+
+  /** A node or the cluster object has changed. Returns whether this watch must be woken for it. */
+  boolean stateChanged() {
+    boolean wasIdle = node.isPast(idleFromNanos);
+    idleFromNanos = node.after(AFTER_CHANGE);
+    return wasIdle;
+  }
+
+  /** One that forces a new cluster would be told the role that the former epoch meant for it. */
+  private boolean mayRenew() {
+    return !node.facts().isLocked()
+        && node.facts()
+            .identity()
+            .filter(self -> self.stage() != Stage.LEAVING && self.stage() != Stage.FORCING)
+            .filter(self -> !SwarmFounding.isUnfinished(self))
+            .isPresent();
+  }
+
+  @Override
+  public Flow poll() {
+    if (!mayRenew()) {
+      timing.none();
+      held = Optional.empty();
+      return flow();
+    }
+    NodeIdentity self = node.self();
+    boolean changed = held.isEmpty() || !readFor.equals(Optional.of(self));
+    Flow read = changed ? flow().ask(new HeldCertificate(), this::holds) : flow();
+    if (changed || (self.seat().isEmpty() && node.isPast(fenceDueNanos))) {
+      read = read.ask(new AgentFence(), fence -> agentHas(fence, self));
+    }
+    return read.ask(new AgentRole(), this::decide);
+  }
+
+  private Flow holds(Validity certificate) {
+    if (!held.equals(Optional.of(certificate))) {
+      held = Optional.of(certificate);
+      timing.certified(now(), certificate.untilRenewal(node.facts().wallClock(), chance));
+    }
+    return flow();
+  }
+
+  private Flow agentHas(Optional<Fence> fence, NodeIdentity self) {
+    signs.agentHas(fence, self);
+    readFor = Optional.of(self);
+    fenceDueNanos = node.after(FENCE_PERIOD);
+    return flow();
+  }
+
+  private Flow decide(Optional<RoleHint> told) {
+    Validity certificate = held.orElseThrow();
+    overdue(certificate).ifPresent(why -> timing.overdue(now(), why));
+    Optional<String> sign = signs.of(node, told);
+    if (sign.isEmpty()) {
+      answeredSign = sign;
+    } else if (!sign.equals(answeredSign)) {
+      timing.urgent(now());
+    }
+    told.ifPresent(hint -> followRotation(hint, certificate));
+    if (!timing.isDue(now())) {
+      return checkRole(certificate);
+    }
+    RenewalRound round =
+        new RenewalRound(node, certificate, signs, timing, RenewalRound.Purpose.RENEWAL);
+    return round
+        .ask()
+        .branch(
+            () -> round.usable().map(next -> take(next, sign)).orElseGet(() -> complain(round)),
+            this::retryLater);
+  }
+
+  /**
+   * Without log and agent, a manager that was demoted on its way to a vote learns that no other
+   * way.
+   */
+  private Flow checkRole(Validity certificate) {
+    boolean waits = node.state() instanceof Learner || node.state() instanceof Recovering;
+    long before = overdueAsked;
+    overdueAsked = waits ? node.status().overdue(node.facts()) : 0;
+    if (overdueAsked <= before) {
+      return flow();
+    }
+    // With a timing of its own, so that a failure makes no renewal due.
+    RenewalRound round =
+        new RenewalRound(
+            node, certificate, signs, new RenewalTiming(), RenewalRound.Purpose.ROLE_CHECK);
+    return round
+        .ask()
+        .then(() -> round.usable().map(next -> take(next, answeredSign)).orElse(flow()));
+  }
+
+  private Optional<RenewalTiming.Overdue> overdue(Validity certificate) {
+    Instant now = node.facts().wallClock();
+    if (now.isBefore(certificate.from())) {
+      return Optional.of(RenewalTiming.Overdue.FROM_THE_FUTURE);
+    }
+    if (now.isAfter(certificate.until())) {
+      return Optional.of(RenewalTiming.Overdue.ENDED);
+    }
+    return Optional.of(RenewalTiming.Overdue.OLD)
+        .filter(any -> certificate.untilRenewal(now, chance).isZero());
+  }
+
+  /** Each time that the agent is told to fetch other credentials than this node has, it asks. */
+  private void followRotation(RoleHint hint, Validity certificate) {
+    Optional<String> wanted = hint.trust().filter(trust -> RenewalRound.mayTrust(node, trust));
+    if (wanted.isPresent() && !answeredRotation.equals(Optional.of(hint.stamp()))) {
+      if (!wanted.get().equals(certificate.trust())) {
+        timing.atOnce(now());
+      }
+      answeredRotation = Optional.of(hint.stamp());
+    }
+  }
+
+  /** A manager says why it has no leader instead. */
+  private Flow complain(RenewalRound round) {
+    return round.hasExpired() && node.self().seat().isEmpty() && ++failedRounds >= COMPLAINS
+        ? flow().show(Notice.EXPIRED, Optional.of(EXPIRED))
+        : flow();
+  }
+
+  private Flow retryLater(RuntimeException failure) {
+    timing.failed(now());
+    return flow().log(Level.WARNING, "cannot renew the certificate yet", failure);
+  }
+
+  /** The agent's tasks keep running, whatever the node becomes. */
+  private Flow take(Issued next, Optional<String> sign) {
+    RoleChange change = RoleChange.of(node.self(), next.grant());
+    if (change instanceof RoleChange.Keeps keeps && mayRenew()) {
+      return flow()
+          .run(new SaveRenewed(keeps.next(), next.credentials()))
+          .branch(() -> taken(next, sign), this::retryLater);
+    }
+    if (change instanceof RoleChange.Becomes becomes && mayRenew()) {
+      NodeIdentity other = becomes.next();
+      return flow()
+          .log(Level.INFO, "this node is a " + other.role().apiName() + " now")
+          .enter(new Switching(other))
+          .run(new Close(other.seat().isPresent()))
+          .mark(Step.CLOSED)
+          .run(
+              new SaveRole(other, next.credentials(), next.grant().lock().orElse(LockSetting.NONE)))
+          .branch(() -> taken(next, sign), failure -> retryLater(failure).fail(failure))
+          .mark(Step.IDENTITY_KEPT)
+          .then(() -> NodeStart.certified(node));
+    }
+    return flow(); // it has begun to leave meanwhile
+  }
+
+  private Flow taken(Issued next, Optional<String> sign) {
+    answeredSign = sign;
+    chance = node.facts().chance();
+    held = Optional.of(next.validity());
+    timing.certified(now(), next.validity().ageAtRenewal(chance));
+    failedRounds = 0;
+    return flow().show(Notice.EXPIRED, Optional.empty());
+  }
+
+  private long now() {
+    return node.facts().nanos();
+  }
+}

@@ -1,0 +1,204 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.manager.core.membership.cluster.RoleChange;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SigningRequest;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
+import dev.waggle.manager.core.state.ClusterState;
+import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** One attempt to get a usable certificate: asks the managers in turn, and checks what comes. */
+final class RenewalRound {
+  private final LocalNode node;
+  private final Validity held;
+  private final RenewalSigns signs;
+  private final RenewalTiming timing;
+  private final Purpose purpose;
+  private List<Long> refused = List.of();
+  private Optional<Issued> usable = Optional.empty();
+
+  enum Purpose {
+    RENEWAL,
+    /** Nobody has called for it, so it keeps the key and ignores other epochs. */
+    ROLE_CHECK
+  }
+
+  RenewalRound(
+      LocalNode node, Validity held, RenewalSigns signs, RenewalTiming timing, Purpose purpose) {
+    this.node = node;
+    this.held = held;
+    this.signs = signs;
+    this.timing = timing;
+    this.purpose = purpose;
+  }
+
+  /** With the key that the earlier epoch lists, a worker that followed by mistake can go back. */
+  Flow ask() {
+    return flow()
+        .ask(
+            new NextKey(purpose == Purpose.ROLE_CHECK || signs.followsLaterEpoch(node.self())),
+            key -> flow().ask(new AgentNews(node.self()), news -> begin(news, key)));
+  }
+
+  private Flow begin(AgentReport news, SigningRequest key) {
+    refused = news.refused();
+    return ask(inTurn(news), key);
+  }
+
+  /** The result of {@link #ask}. If it is empty, the next attempt is scheduled. */
+  Optional<Issued> usable() {
+    return usable;
+  }
+
+  boolean hasExpired() {
+    return node.facts().wallClock().isAfter(held.until());
+  }
+
+  /**
+   * The managers of its identity may all be gone, while its agent knows the current ones. A worker
+   * asks those first, a manager last, and only in its own epoch. A manager also asks itself,
+   * because it may lead.
+   */
+  private List<ManagerAddress> inTurn(AgentReport agent) {
+    NodeIdentity self = node.self();
+    List<ManagerAddress> current =
+        agent.managers().stream().filter(one -> !one.nodeId().equals(self.nodeId())).toList();
+    ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().fromHere());
+    boolean moved =
+        agent.fence().filter(highest -> highest.epoch() > self.epoch().count()).isPresent();
+    Stream<List<ManagerAddress>> order =
+        self.seat().isPresent()
+            ? Stream.of(self.otherManagers(), List.of(own), moved ? List.of() : current)
+            : Stream.of(agent.restored().stream().toList(), current, self.otherManagers());
+    return order.flatMap(List::stream).distinct().toList();
+  }
+
+  private Flow ask(List<ManagerAddress> managers, SigningRequest key) {
+    if (managers.isEmpty()) {
+      timing.failed(node.facts().nanos());
+      return flow();
+    }
+    ManagerAddress first = managers.get(0);
+    Supplier<Flow> others = () -> ask(managers.subList(1, managers.size()), key);
+    return flow()
+        .ask(
+            new NextCertificate(first, node.self(), key),
+            answer ->
+                answer.isEmpty()
+                    ? others.get()
+                    : flow()
+                        .ask(new AgentFence(), fence -> check(answer.get(), first, fence, others)));
+  }
+
+  private Flow check(
+      Issued next, ManagerAddress from, Optional<Fence> fence, Supplier<Flow> others) {
+    String ignoring = "ignoring the certificate from " + from.addr() + ": ";
+    if (isOfAnotherSwarm(next.grant().epoch(), from, fence)) {
+      return flow().log(Level.DEBUG, ignoring + "that manager is in another swarm").then(others);
+    }
+    RoleChange change = RoleChange.of(node.self(), next.grant());
+    if (change instanceof RoleChange.Foreign foreign) {
+      return flow().log(Level.WARNING, ignoring + foreign.why()).then(others);
+    }
+    if (change instanceof RoleChange.Keeps && isAheadOfLog(next.validity().trust())) {
+      timing.failed(node.facts().nanos());
+      return flow()
+          .log(
+              Level.INFO,
+              "this manager keeps its current certificate until its Raft log has the new root CA");
+    }
+    if (next.validity().from().isAfter(node.facts().wallClock())) {
+      return keepCurrent(
+          "the new one is not valid until "
+              + next.validity().from()
+              + " by this machine's clock; check the clocks of this machine and of the leader");
+    }
+    List<ManagerAddress> peers =
+        Stream.of(List.of(from), node.self().otherManagers(), next.grant().managers())
+            .flatMap(List::stream)
+            .filter(manager -> !manager.nodeId().equals(node.self().nodeId()))
+            .distinct()
+            .toList();
+    return peers.isEmpty() ? accept(next) : tryAt(peers, next);
+  }
+
+  /** A leader whose clock is fast issues a certificate that would cut this node off. */
+  private Flow tryAt(List<ManagerAddress> peers, Issued next) {
+    if (peers.isEmpty()) {
+      return keepCurrent(
+          "no other manager accepts the new one, which is valid from "
+              + next.validity().from()
+              + "; if this lasts, compare the clocks of the managers");
+    }
+    return flow()
+        .ask(
+            new TryCertificate(peers.get(0), next.credentials()),
+            accepted -> accepted ? accept(next) : tryAt(peers.subList(1, peers.size()), next));
+  }
+
+  private Flow accept(Issued next) {
+    usable = Optional.of(next);
+    return flow();
+  }
+
+  private Flow keepCurrent(String why) {
+    timing.notTaken(node.facts().nanos());
+    return flow().log(Level.WARNING, "this node keeps its current certificate: " + why);
+  }
+
+  /**
+   * Another epoch counts only for a node without a leader in its own. An agent whose certificate
+   * has expired cannot find out whether there is one.
+   */
+  private boolean isOfAnotherSwarm(Epoch offered, ManagerAddress from, Optional<Fence> fence) {
+    NodeIdentity self = node.self();
+    if (offered.equals(self.epoch())) {
+      return signs.followsLaterEpoch(self);
+    }
+    // Another epoch could cost a manager its log, so it must not come by its agent's word alone.
+    if (purpose == Purpose.ROLE_CHECK
+        || (self.seat().isPresent() && !self.managers().contains(from))) {
+      return true;
+    }
+    boolean led =
+        self.seat().isPresent()
+            ? node.facts().hasLeader()
+            : fence.filter(highest -> highest.epoch() < offered.count()).isPresent()
+                && !(hasExpired() && timing.isLeftToOthers(node.facts().nanos()));
+    return led
+        || (self.seat().isEmpty() && refused.contains(offered.count()))
+        || self.notOurs().contains(offered);
+  }
+
+  /** Never with a certificate that is not valid: its log cannot go on without the next one. */
+  private boolean isAheadOfLog(String trust) {
+    return !mayTrust(node, trust)
+        && !held.trust().equals(trust)
+        && held.includes(node.facts().wallClock());
+  }
+
+  /** A manager stays behind its log: a cluster that is forced from it must have the root in use. */
+  static boolean mayTrust(LocalNode node, String trust) {
+    return node.self().seat().isEmpty()
+        || node.facts()
+            .applied()
+            .flatMap(ClusterState::cluster)
+            .filter(cluster -> cluster.bookkeeping().trust().equals(trust))
+            .isPresent();
+  }
+}

@@ -1,0 +1,65 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
+import dev.waggle.model.object.Node;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What calls for a new certificate at once: another role, or a new epoch, whose state may not list
+ * the present one. A manager sees both in its own state; any node learns them from its agent.
+ */
+final class RenewalSigns {
+  private Optional<Fence> fence = Optional.empty();
+
+  /** A node that goes back to an earlier epoch has that identity before its agent has the fence. */
+  private long settledEpoch;
+
+  void agentHas(Optional<Fence> highest, NodeIdentity self) {
+    fence = highest.filter(held -> self.seat().isEmpty() && held.swarm().equals(self.clusterId()));
+    if (fence.filter(held -> held.epoch() <= self.epoch().count()).isPresent()) {
+      settledEpoch = self.epoch().count();
+    }
+  }
+
+  /** The same text as long as the signs are the same; empty if there are none. */
+  Optional<String> of(LocalNode node, Optional<RoleHint> told) {
+    NodeIdentity self = node.self();
+    Optional<Node> listed =
+        node.facts().applied().flatMap(known -> known.nodes().get(self.nodeId()));
+    return Stream.of(
+            told.filter(hint -> hint.role() != self.role())
+                .map(hint -> "told " + hint.role() + " at " + hint.stamp()),
+            fence.filter(any -> followsLaterEpoch(self)).map(held -> "follows " + held.epoch()),
+            listed
+                .filter(seen -> differs(seen, self))
+                .map(seen -> "seen " + seen.role() + " " + seen.bookkeeping().raftId()),
+            listed
+                .filter(seen -> isUncertified(seen, self))
+                .map(seen -> "not certified in " + self.epoch().count()))
+        .flatMap(Optional::stream)
+        .reduce((one, another) -> one + ", " + another);
+  }
+
+  /** Whether this is a worker that has not renewed in the epoch that its agent follows. */
+  boolean followsLaterEpoch(NodeIdentity self) {
+    return fence
+        .filter(held -> held.epoch() > self.epoch().count() && held.epoch() != settledEpoch)
+        .isPresent();
+  }
+
+  private static boolean differs(Node seen, NodeIdentity self) {
+    Optional<String> claimed = seen.bookkeeping().raftId();
+    return seen.role() != self.role()
+        || (claimed.isPresent() && !claimed.equals(self.seat().map(RaftSeat::raftId)));
+  }
+
+  /** Only for the manager that began the epoch: the others got their certificates in it. */
+  private static boolean isUncertified(Node seen, NodeIdentity self) {
+    return self.seat().filter(RaftSeat::isAlone).isPresent()
+        && seen.bookkeeping().certifiedEpoch().orElse(1) < self.epoch().count();
+  }
+}

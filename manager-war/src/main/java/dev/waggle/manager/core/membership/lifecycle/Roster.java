@@ -1,0 +1,84 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.spec.Role;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where the managers are, as the state says it; each node keeps that on disk to find its way back.
+ */
+public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters) {
+
+  public static Roster of(ClusterState state) {
+    List<Node> seated =
+        state.nodes().stream().filter(node -> node.bookkeeping().raftId().isPresent()).toList();
+    return new Roster(
+        seated.stream().flatMap(node -> address(node).stream()).toList(),
+        seated.stream().flatMap(node -> voter(node).stream()).toList());
+  }
+
+  /** Managers without a seat: of an earlier epoch, or about to be workers. */
+  static List<ManagerAddress> unseated(ClusterState state) {
+    return state.nodes().stream()
+        .filter(node -> node.role() == Role.MANAGER && node.bookkeeping().raftId().isEmpty())
+        .flatMap(node -> address(node).stream())
+        .toList();
+  }
+
+  /** Where that node is, if it is a manager, with or without a seat. */
+  public static Optional<ManagerAddress> manager(ClusterState state, NodeId id) {
+    return state
+        .nodes()
+        .get(id)
+        .filter(node -> node.role() == Role.MANAGER)
+        .flatMap(Roster::address);
+  }
+
+  private static Optional<ManagerAddress> address(Node node) {
+    return node.bookkeeping().clusterAddr().map(addr -> new ManagerAddress(node.id(), addr));
+  }
+
+  private static Optional<RaftSeat.Voter> voter(Node node) {
+    Node.Bookkeeping kept = node.bookkeeping();
+    return kept.raftId().flatMap(id -> kept.raftAddr().map(addr -> new RaftSeat.Voter(id, addr)));
+  }
+
+  /**
+   * The identity with this roster; empty when it says the same already, or does not seat this
+   * manager. A demoted one votes until it is evicted, and must stay among the voters on its disk:
+   * only then a lost log counts as damaged. A learner's old state may name only managers that are
+   * gone.
+   */
+  Optional<NodeIdentity> changed(NodeIdentity identity) {
+    return identity
+        .seat()
+        .map(seat -> seat.withVoters(voters))
+        .filter(RaftSeat::includesSelf)
+        .map(seat -> identity.withManagers(managers).withSeat(seat))
+        // With autolock, a start deletes the log of what it takes for an unfinished init.
+        .filter(next -> !next.equals(identity) && !SwarmFounding.isUnfinished(next));
+  }
+
+  /** The identity with its own entries among managers and voters set to its listeners. */
+  static NodeIdentity withOwnAddresses(NodeIdentity self) {
+    ManagerAddress own = new ManagerAddress(self.nodeId(), self.listeners().advertise());
+    NodeIdentity moved =
+        self.withManagers(
+            self.managers().stream()
+                .map(one -> one.nodeId().equals(own.nodeId()) ? own : one)
+                .toList());
+    return moved.withSeat(self.seat().map(seat -> at(seat, self.listeners().raft())));
+  }
+
+  private static RaftSeat at(RaftSeat seat, String addr) {
+    RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), addr);
+    return seat.withVoters(
+        seat.voters().stream().map(one -> one.raftId().equals(own.raftId()) ? own : one).toList());
+  }
+}

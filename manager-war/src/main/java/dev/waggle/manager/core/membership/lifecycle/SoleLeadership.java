@@ -1,0 +1,57 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Submit;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Undecided;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Waits until this node leads a log in which it votes alone. That needs no other machine, so there
+ * is no timeout: only a failure of the log ends the wait.
+ */
+final class SoleLeadership {
+  /** A command that never succeeds must not hold the node for ever. */
+  private static final int MAX_ATTEMPTS = 60;
+
+  private static final Duration POLL = Duration.ofMillis(10);
+  private static final Duration RETRY = Duration.ofMillis(100);
+
+  private SoleLeadership() {}
+
+  static Flow await(LocalNode node) {
+    OpenLog log = node.facts().log().orElseThrow();
+    Optional<String> failure = log.failure().or(log::lastEntryDamaged);
+    if (failure.isPresent()) {
+      throw new IllegalStateException(failure.get());
+    }
+    if (log.leads()) {
+      return flow().mark(Step.LEADERSHIP_HELD);
+    }
+    return flow().pause(POLL).then(() -> await(node));
+  }
+
+  /**
+   * On a busy machine it may lose the leadership before it has decided. Then it asks again.
+   *
+   * @param command may be applied twice
+   */
+  static Flow decide(LocalNode node, Command<?> command) {
+    return decide(node, command, 1);
+  }
+
+  private static Flow decide(LocalNode node, Command<?> command, int attempt) {
+    return await(node)
+        .ask(new Submit(command), done -> flow())
+        .onFailure(
+            failure ->
+                failure instanceof RejectedException rejected
+                        && Undecided.contains(rejected.rejection())
+                        && attempt < MAX_ATTEMPTS
+                    ? flow().pause(RETRY).then(() -> decide(node, command, attempt + 1))
+                    : flow().fail(failure));
+  }
+}

@@ -1,0 +1,54 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.cluster.EpochRule;
+import dev.waggle.manager.core.membership.cluster.FormerManagers;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.ConnectManagers;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.state.ClusterState;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Lets a manager's disk follow its applied state: the other managers, autolock, its own removal.
+ */
+final class StateWatch implements Flows.Watch {
+  /** A change wakes it. This is for what has failed. */
+  private static final Duration PERIOD = Duration.ofSeconds(5);
+
+  private final LocalNode node;
+
+  StateWatch(LocalNode node) {
+    this.node = node;
+  }
+
+  @Override
+  public Duration period() {
+    return PERIOD;
+  }
+
+  @Override
+  public Flow poll() {
+    return node.facts().applied().map(this::follow).orElse(flow());
+  }
+
+  private Flow follow(ClusterState state) {
+    NodeIdentity self = node.self();
+    if (FormerManagers.wasRemoved(state, self.nodeId())) {
+      return EpochWatch.supersede(EpochRule.REMOVED);
+    }
+    Roster roster = Roster.of(state);
+    // A state that is still being copied may know fewer managers than the disk.
+    List<RaftSeat.Voter> all =
+        Stream.concat(roster.voters().stream(), self.seat().orElseThrow().voters().stream())
+            .distinct()
+            .toList();
+    Flow always = flow().run(new ConnectManagers(all)).run(new FollowAutolock());
+    return roster.changed(self).map(next -> always.run(new Save(next))).orElse(always);
+  }
+}

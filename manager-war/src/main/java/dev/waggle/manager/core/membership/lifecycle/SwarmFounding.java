@@ -1,0 +1,80 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Founding;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.WriteLog;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import java.util.List;
+
+/**
+ * {@code swarm init} and {@code waggle restore}: a log with one voter. After a failure the node is
+ * in no swarm, as before.
+ */
+final class SwarmFounding {
+  private SwarmFounding() {}
+
+  static Flow begin(LocalNode node, NodeRequest.Found request) {
+    Preconditions.of(node).requireInactive();
+    return flow()
+        .enter(new Founding())
+        .run(request.install())
+        .mark(Step.IDENTITY_KEPT)
+        .then(
+            () ->
+                request
+                    .restored()
+                    .map(state -> restore(node, state))
+                    .orElseGet(() -> init(node, request.first())))
+        .then(() -> NodeStart.settle(node))
+        .enter(new Manager())
+        .onFailure(failure -> undo(node).refuse(failure));
+  }
+
+  private static Flow init(LocalNode node, List<Command<?>> first) {
+    Flow flow = NodeStart.open(node.self());
+    for (Command<?> command : first) {
+      flow = flow.then(() -> SoleLeadership.decide(node, command));
+    }
+    return flow.run(new FollowAutolock()).mark(Step.CLUSTER_WRITTEN);
+  }
+
+  private static Flow restore(LocalNode node, ClusterState state) {
+    return flow()
+        .run(new WriteLog(node.self().seat().orElseThrow().raftId(), state))
+        .mark(Step.CLUSTER_WRITTEN)
+        .then(() -> lead(node));
+  }
+
+  static boolean isUnfinished(NodeIdentity self) {
+    return self.stage() == Stage.ISSUED && self.seat().filter(RaftSeat::isAlone).isPresent();
+  }
+
+  /** After a kill the swarm exists if its first entry does. Nobody was told of it, or its key. */
+  static Flow resume(LocalNode node) {
+    if (node.facts().isLocked()) {
+      return undo(node);
+    }
+    return lead(node)
+        .then(
+            () ->
+                node.facts().applied().flatMap(ClusterState::cluster).isPresent()
+                    ? NodeStart.settle(node).enter(new Manager())
+                    : undo(node));
+  }
+
+  private static Flow lead(LocalNode node) {
+    return NodeStart.open(node.self()).then(() -> SoleLeadership.await(node));
+  }
+
+  private static Flow undo(LocalNode node) {
+    return NodeStart.discard(node).enter(new Inactive());
+  }
+}

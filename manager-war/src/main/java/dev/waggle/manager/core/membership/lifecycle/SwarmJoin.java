@@ -1,0 +1,121 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.JoinGrant;
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Place;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Joining;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.GreetAsJoining;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.SaveJoin;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * {@code swarm join}: asks for a certificate until it is granted or refused, or the node leaves.
+ */
+final class SwarmJoin {
+  private static final Duration FIRST_TIMEOUT = Duration.ofSeconds(5);
+
+  /** A manager without an answer may be busy: each attempt waits twice as long, up to this. */
+  private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(40);
+
+  private static final Duration RETRY = Duration.ofMillis(500);
+
+  private static final String STUCK =
+      "WARNING: This node has not joined the swarm yet: %s. Check the addresses, and the firewalls"
+          + " of both machines. The node keeps trying until you run \"docker swarm leave\".";
+
+  private SwarmJoin() {}
+
+  /** The client hears of a refusal, and the node is in no swarm. */
+  static Flow begin(LocalNode node, PendingJoin join) {
+    Preconditions.of(node).requireInactive();
+    return save(join)
+        .then(
+            () ->
+                join(
+                    node,
+                    join,
+                    failure ->
+                        flow()
+                            .log(Level.INFO, "this node has not joined the swarm", failure)
+                            .enter(new Inactive())
+                            .refuse(failure)));
+  }
+
+  static Flow save(PendingJoin join) {
+    return flow().run(new SaveJoin(join)).mark(Step.JOIN_KEPT);
+  }
+
+  /** Without a client a refusal becomes the node's error. */
+  static Flow resume(LocalNode node, PendingJoin join) {
+    return join(node, join, flow()::fail);
+  }
+
+  private static Flow join(
+      LocalNode node, PendingJoin join, Function<RuntimeException, Flow> undone) {
+    Joining state = new Joining(join, Optional.empty());
+    return flow()
+        .enter(state)
+        .run(new GreetAsJoining(join))
+        .then(() -> ask(state, FIRST_TIMEOUT))
+        .then(() -> node.self().seat().isEmpty() ? NodeStart.certified(node) : flow())
+        // A learner may become a voter at any moment, so no failure deletes its membership.
+        .branch(
+            () -> node.self().seat().isPresent() ? LearnerPromotion.begin(node) : flow(),
+            failure -> NodeStart.discard(node).then(() -> undone.apply(failure)));
+  }
+
+  private static Flow ask(Joining state, Duration timeout) {
+    return flow()
+        .ask(
+            new AskToJoin(state.join(), timeout),
+            answer ->
+                answer instanceof JoinAnswer.Granted granted
+                    ? install(granted)
+                    : retry(state, (JoinAnswer.Unanswered) answer, timeout));
+  }
+
+  private static Flow retry(Joining state, JoinAnswer.Unanswered answer, Duration timeout) {
+    Joining next = new Joining(state.join(), Optional.of(answer));
+    Duration longer = timeout.compareTo(LONGEST_TIMEOUT) < 0 ? timeout.multipliedBy(2) : timeout;
+    return flow()
+        .log(
+            next.equals(state) ? Level.DEBUG : Level.INFO,
+            "this node has not joined the swarm yet, retrying: " + answer.why())
+        .enter(next)
+        .pause(RETRY)
+        .then(() -> ask(next, longer));
+  }
+
+  private static Flow install(JoinAnswer.Granted granted) {
+    JoinGrant grant = granted.grant();
+    NodeIdentity identity =
+        new NodeIdentity(
+            NodeIdentity.FORMAT,
+            grant.nodeId(),
+            grant.clusterId(),
+            grant.role(),
+            Stage.ISSUED,
+            grant.epoch(),
+            grant.managers(),
+            grant.seat(),
+            granted.listeners(),
+            Place.NONE);
+    return flow()
+        .run(new Install(identity, granted.credentials(), grant.lock().orElse(LockSetting.NONE)))
+        .mark(Step.IDENTITY_KEPT);
+  }
+
+  static Optional<String> warning(Joining state) {
+    return state.last().map(last -> STUCK.formatted(last.why()));
+  }
+}

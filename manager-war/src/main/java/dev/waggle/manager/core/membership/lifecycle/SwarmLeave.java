@@ -1,0 +1,99 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
+
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
+import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Leaving;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+
+/**
+ * {@code swarm leave}: a manager leaves the voters if the others keep a quorum. Then the node
+ * deletes its membership. The agent sees that, and removes the tasks.
+ */
+final class SwarmLeave {
+  private static final int TRIES = 5;
+  private static final Duration RETRY = Duration.ofMillis(300);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+  /** Attempts during an election do not count. */
+  private record Attempts(long deadline, int counted, boolean hadQuorum) {}
+
+  private SwarmLeave() {}
+
+  /** If the leave cannot be stored, nothing changes. */
+  static Flow begin(LocalNode node, boolean force) {
+    Preconditions.of(node).requireMayLeave(force);
+    return node.facts()
+        .identity()
+        .map(self -> flow().run(new Save(self.withStage(Stage.LEAVING))).mark(Step.LEAVING_KEPT))
+        .orElse(flow())
+        .enter(new Leaving())
+        .then(() -> leave(node));
+  }
+
+  /** After a kill a manager opens its log again, to give up its vote. */
+  static Flow resume(LocalNode node) {
+    return flow()
+        .enter(new Leaving())
+        .then(() -> node.self().seat().isPresent() ? NodeStart.open(node.self()) : flow())
+        .onFailure(
+            failure ->
+                flow().log(Level.INFO, "leaving the swarm without opening the Raft log", failure))
+        .then(() -> leave(node));
+  }
+
+  private static Flow leave(LocalNode node) {
+    Flow unseated =
+        node.facts().log().isPresent()
+            ? giveUpSeat(node, new Attempts(node.after(TIMEOUT), 0, false)).mark(Step.SEAT_LEFT)
+            : flow();
+    return unseated
+        .run(new Close(false))
+        .mark(Step.CLOSED)
+        .run(new Wipe())
+        .mark(Step.WIPED)
+        .enter(new Inactive());
+  }
+
+  /**
+   * A voter that is gone counts against the others' quorum. So a failure is retried, and an
+   * election is waited for. Without a quorum there is nothing to wait for.
+   */
+  private static Flow giveUpSeat(LocalNode node, Attempts before) {
+    OpenLog log = node.facts().log().orElseThrow();
+    if (log.members().voters().size() == 1) {
+      return flow();
+    }
+    boolean led = log.hasLeader();
+    boolean electing = !led && log.reachesQuorum();
+    Attempts now =
+        new Attempts(
+            before.deadline(),
+            before.counted() + (electing ? 0 : 1),
+            before.hadQuorum() || led || electing);
+    return flow()
+        .ask(
+            new LeaveSeat(node.self()),
+            left -> left ? flow() : flow().fail(new IllegalStateException("no leader has agreed")))
+        .onFailure(failure -> retry(node, now, failure));
+  }
+
+  private static Flow retry(LocalNode node, Attempts made, RuntimeException failure) {
+    if (!made.hadQuorum() || made.counted() == TRIES || node.isPast(made.deadline())) {
+      return flow()
+          .log(
+              Level.INFO,
+              "left the swarm, but could not remove this manager from the Raft members",
+              failure);
+    }
+    return flow()
+        .pause(RETRY.multipliedBy(Math.max(1, made.counted())))
+        .then(() -> giveUpSeat(node, made));
+  }
+}

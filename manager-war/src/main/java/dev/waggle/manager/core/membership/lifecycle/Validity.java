@@ -1,0 +1,34 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * What renewal needs to know of a certificate.
+ *
+ * @param from somewhat before it was issued, for clocks that are behind
+ * @param trust the mark of its root, which changes with each step of a root rotation
+ */
+public record Validity(Instant from, Instant issued, Instant until, String trust) {
+
+  boolean includes(Instant now) {
+    return !now.isBefore(from) && !now.isAfter(until);
+  }
+
+  /**
+   * Between half and four fifths of the lifetime, so that nodes that joined together do not renew
+   * together.
+   *
+   * @param chance uniform in [0, 1)
+   */
+  Duration ageAtRenewal(double chance) {
+    long lifetime = Duration.between(issued, until).toMillis();
+    return Duration.ofMillis((long) (lifetime * (0.5 + 0.3 * chance)));
+  }
+
+  /** By the wall clock; zero if the moment has passed. */
+  public Duration untilRenewal(Instant now, double chance) {
+    Instant moment = issued.plus(ageAtRenewal(chance));
+    return moment.isAfter(now) ? Duration.between(now, moment) : Duration.ZERO;
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * A node's own life: init, join, leave, role changes, renewal, unlock, recovery and restore. Begin
+ * with {@link LocalNodeState} and {@link NodeStepper}.
+ */
+@NullMarked
+package dev.waggle.manager.core.membership.lifecycle;
+
+import org.jspecify.annotations.NullMarked;

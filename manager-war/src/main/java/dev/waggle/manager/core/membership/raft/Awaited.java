@@ -1,0 +1,48 @@
+package dev.waggle.manager.core.membership.raft;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Measures how long a leader, or a quorum that was lost, stays silent. The measurement outlasts the
+ * term: the pauses that cost one are those that the timeout must learn from. Confined to the node's
+ * thread; times are the node's milliseconds.
+ */
+final class Awaited {
+  private final AdaptiveTimeout timeout;
+  private final Map<String, Long> silentSince = new HashMap<>();
+  private Set<String> inView = Set.of();
+
+  Awaited(AdaptiveTimeout timeout) {
+    this.timeout = timeout;
+  }
+
+  /** The next message of any of them ends a pause that began then. */
+  void anyOf(Collection<String> members, long since) {
+    members.forEach(id -> silentSince.put(id, since));
+  }
+
+  /**
+   * A member that leaves the view well before the timeout has closed its connection: it restarts,
+   * and that is no pause.
+   */
+  void view(long time, Set<String> reachable) {
+    for (String id : inView) {
+      Long since = silentSince.get(id);
+      if (since != null && !reachable.contains(id) && time - since < timeout.limit() * 2 / 3) {
+        silentSince.values().removeIf(since::equals);
+      }
+    }
+    inView = Set.copyOf(reachable);
+  }
+
+  void heard(long time, String from) {
+    Long since = silentSince.get(from);
+    if (since != null) {
+      silentSince.values().removeIf(since::equals);
+      timeout.waited(time, time - since);
+    }
+  }
+}

@@ -1,0 +1,46 @@
+package dev.waggle.manager.core.membership.raft;
+
+/**
+ * Tells a follower that its leader alone is too slow for any client: it falls silent for long
+ * before each commit, as when its fsync takes seconds. The {@link AdaptiveTimeout} would put up
+ * with that for ever. The follower's own pauses do not count, so members that are all slow keep
+ * their leader. Confined to the node's thread; times are milliseconds.
+ */
+final class CrawlingLeader {
+  private static final int IN_A_ROW = 3;
+
+  /** In timeouts of a quiet machine: 4.5 s, just below the time that a client waits. */
+  private static final int LONG_SILENCE = 3;
+
+  private final long longSilence;
+  private long term;
+  private long commit;
+  private long silence;
+  private int silences;
+  private boolean wasSilentSinceCommit;
+
+  CrawlingLeader(RaftTuning tuning) {
+    this.longSilence = LONG_SILENCE * tuning.silence().toMillis();
+  }
+
+  void heard(long inTerm, long leaderCommit) {
+    if (inTerm != term || (leaderCommit > commit && !wasSilentSinceCommit)) {
+      silences = 0;
+    }
+    wasSilentSinceCommit &= leaderCommit <= commit;
+    term = inTerm;
+    commit = Math.max(commit, leaderCommit);
+    silence = 0;
+  }
+
+  /** Whether the leader has now been silent for long once too often. */
+  boolean tick(long sinceTick) {
+    long before = silence;
+    silence += Math.min(sinceTick, ElectionTimer.TICK);
+    if (before >= longSilence || silence < longSilence) {
+      return false;
+    }
+    wasSilentSinceCommit = true;
+    return ++silences >= IN_A_ROW;
+  }
+}

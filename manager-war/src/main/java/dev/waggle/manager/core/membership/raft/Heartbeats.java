@@ -1,0 +1,203 @@
+package dev.waggle.manager.core.membership.raft;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+
+/**
+ * A leader's empty appends, and who answers them (R12, R13, R17, R18). An idle leader of the
+ * library sends nothing. Lasts as long as this member leads. Confined to the node's thread; "now"
+ * is the time of its {@link AwakeClock}.
+ */
+final class Heartbeats {
+  /** In heartbeats. */
+  private static final int CALLS_EVERY = 10;
+
+  /** A voter that has just started, and asked before it heard this leader, answers by then. */
+  private static final long TIME_TO_ANSWER = 300;
+
+  /**
+   * A voter that asks for votes, since it does not hear this leader, as another member reported.
+   */
+  record CutOff(String raftId, String reportedBy, long at) {}
+
+  private final Replica replica;
+  private final Outbox outbox;
+  private final ToLongFunction<String> held;
+  private final long interval;
+  private final long idleInterval;
+  private final long began;
+
+  /** For each reachable member, the newest read round that it answered. */
+  private final TreeMap<String, Long> answeredRound = new TreeMap<>();
+
+  private final Map<String, Long> answeredAt = new HashMap<>();
+  private long round;
+  private long sentCommit;
+  private boolean allKnowCommit;
+  private long sentAt;
+  private long calledAt;
+  private Optional<CutOff> cutOff = Optional.empty();
+
+  /** Voters count as heard when this member begins to lead: they have just voted. */
+  Heartbeats(long now, Replica replica, Outbox outbox, ToLongFunction<String> held) {
+    this.replica = replica;
+    this.outbox = outbox;
+    this.held = held;
+    this.began = now;
+    this.interval = replica.member().tuning().resendInterval().toMillis();
+    this.idleInterval = replica.member().tuning().idleIntervalMillis();
+    replica.voters().forEach(voter -> answeredAt.put(voter, now));
+  }
+
+  /** Whether it has led for as long as the highest timeout. */
+  boolean isOld(long now) {
+    return now - began >= AdaptiveTimeout.MOST * replica.member().tuning().silence().toMillis();
+  }
+
+  void setReachable(long now, Set<String> others) {
+    answeredRound.keySet().retainAll(others);
+    for (String id : others) {
+      answeredRound.putIfAbsent(id, 0L);
+      answeredAt.putIfAbsent(id, now);
+    }
+  }
+
+  boolean isReachable(String raftId) {
+    return answeredRound.containsKey(raftId);
+  }
+
+  void tick(long now) {
+    if (now - sentAt >= (isIdle() ? idleInterval : interval)) {
+      sendToAll(now);
+    }
+    if (now - calledAt >= CALLS_EVERY * interval) {
+      calledAt = now;
+      callUnseen();
+    }
+  }
+
+  /** For how long no tick is needed. */
+  long rest(long now) {
+    return isIdle() ? sentAt + idleInterval - now : 0;
+  }
+
+  /** Each member has all entries, knows that they are committed, and has answered. */
+  private boolean isIdle() {
+    long last = replica.log().lastAppended();
+    if (sentCommit != last || !allKnowCommit || cutOff.isPresent()) {
+      return false;
+    }
+    for (String id : answeredRound.keySet()) {
+      if (held.applyAsLong(id) != last || answeredAt.getOrDefault(id, 0L) < sentAt) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private void sendToAll(long now) {
+    sentAt = now;
+    sentCommit = replica.log().commitIndex();
+    // A heartbeat commits no more than its receiver is known to hold.
+    allKnowCommit =
+        answeredRound.keySet().stream().allMatch(id -> held.applyAsLong(id) >= sentCommit);
+
+    answeredRound.keySet().forEach(this::send);
+  }
+
+  /**
+   * The view may miss a voter only because a third member does not reach it. Its answer shows that
+   * (R17).
+   */
+  private void callUnseen() {
+    replica.voters().stream().filter(v -> !isMe(v) && !isReachable(v)).forEach(this::send);
+  }
+
+  /** An empty append at what the member is known to hold: it fits whatever is on its way. */
+  private void send(String id) {
+    RaftLog log = replica.log();
+    long known = held.applyAsLong(id);
+    long prev = known >= log.base() ? known : 0;
+    outbox.send(
+        id,
+        new RaftMessage.Append(
+            log.currentTerm(), prev, log.termAt(prev), List.of(), log.commitIndex(), round));
+  }
+
+  /** Of a reachable member. */
+  void answered(long now, String from, long ofRound) {
+    answeredAt.put(from, now);
+    answeredRound.merge(from, ofRound, Math::max);
+  }
+
+  void reported(CutOff voter) {
+    cutOff = cutOff.or(() -> Optional.of(voter));
+  }
+
+  /** Once, when it has had the time to answer. */
+  Optional<CutOff> takeCutOff(long now) {
+    Optional<CutOff> due = cutOff.filter(s -> now - s.at() >= TIME_TO_ANSWER);
+    if (due.isPresent()) {
+      cutOff = Optional.empty();
+    }
+    return due;
+  }
+
+  Map<String, Long> answeredAt() {
+    return answeredAt;
+  }
+
+  /** The time after which no majority, the leader included, has answered. */
+  long majorityAnsweredAt() {
+    return majorityAnsweredAt(replica, answeredAt);
+  }
+
+  static long majorityAnsweredAt(Replica replica, Map<String, Long> answeredAt) {
+    String me = replica.member().raftId();
+    Collection<String> voters = replica.voters();
+    return voters.stream()
+        .map(v -> v.equals(me) ? Long.MAX_VALUE : answeredAt.getOrDefault(v, 0L))
+        .sorted(Comparator.reverseOrder())
+        .skip(RaftRules.majority(voters) - 1L)
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** For how long no majority has answered. */
+  long silence(long now) {
+    return now - Math.min(now, majorityAnsweredAt());
+  }
+
+  /** The voters that have not answered since a majority last did. */
+  List<String> missing() {
+    long since = majorityAnsweredAt();
+    return replica.voters().stream()
+        .filter(v -> !isMe(v) && answeredAt.getOrDefault(v, 0L) <= since)
+        .toList();
+  }
+
+  /** Asks all members at once whether this member still leads (R13). */
+  long startRound(long now) {
+    round++;
+    sendToAll(now);
+    return round;
+  }
+
+  /** The voters that answered that round or a later one, the leader included. */
+  List<String> confirming(long wanted) {
+    return replica.voters().stream()
+        .filter(v -> isMe(v) || answeredRound.getOrDefault(v, 0L) >= wanted)
+        .toList();
+  }
+
+  private boolean isMe(String raftId) {
+    return raftId.equals(replica.member().raftId());
+  }
+}

@@ -1,0 +1,119 @@
+package dev.waggle.manager.core.membership.raft;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+
+/**
+ * Proposals that wait for their entry. A draft is not in the log yet and fails as such; a pending
+ * one is answered by the log's term at its index once that is applied, or becomes unknown with time
+ * once its leadership is over. Confined to the node's thread.
+ */
+final class PendingProposals {
+  private record Draft(LogEntry entry, long deadline, Callback<CommittedEntry> done) {}
+
+  private record Pending(
+      long term, boolean isChange, long deadline, Callback<CommittedEntry> done) {}
+
+  private final List<Draft> drafts = new ArrayList<>();
+  private final TreeMap<Long, Pending> pending = new TreeMap<>();
+
+  void draft(LogEntry entry, long deadline, Callback<CommittedEntry> done) {
+    drafts.add(new Draft(entry, deadline, done));
+  }
+
+  boolean hasDrafts() {
+    return !drafts.isEmpty();
+  }
+
+  /** All drafts as one append that begins at an index; they are pending from here on. */
+  List<LogEntry> take(long first) {
+    List<LogEntry> entries = new ArrayList<>();
+    long index = first;
+    for (Draft draft : drafts) {
+      entries.add(draft.entry());
+      Pending earlier =
+          pending.put(
+              index,
+              new Pending(
+                  draft.entry().term(), draft.entry().internal(), draft.deadline(), draft.done()));
+      if (earlier != null) {
+        unknown(index, earlier); // of an earlier term of this leader, and cut since
+      }
+      index++;
+    }
+    drafts.clear();
+    return entries;
+  }
+
+  /** Those of such a term; the others wait on. */
+  void failDrafts(LongPredicate ofTerm, Supplier<? extends RuntimeException> why) {
+    if (drafts.isEmpty()) {
+      return;
+    }
+    List<Draft> failed = drafts.stream().filter(d -> ofTerm.test(d.entry().term())).toList();
+    drafts.removeIf(d -> ofTerm.test(d.entry().term()));
+    failed.forEach(d -> d.done().failed(why.get()));
+  }
+
+  /** Answers those up to an index. */
+  void applied(long upTo, RaftRules.LogView log) {
+    while (!pending.isEmpty() && pending.firstKey() <= upTo) {
+      Map.Entry<Long, Pending> next = pending.pollFirstEntry();
+      answer(next.getKey(), next.getValue(), log);
+    }
+  }
+
+  private static void answer(long index, Pending mine, RaftRules.LogView log) {
+    long term = log.termAt(index);
+    if (index <= log.base()) {
+      unknown(index, mine); // it came within a snapshot: nobody can tell what stood there
+    } else if (mine.term() == term) {
+      mine.done().done(new CommittedEntry(index, term));
+    } else {
+      mine.done()
+          .failed(
+              new NotLeaderException(
+                  "entry %d of term %d was replaced by one of term %d"
+                      .formatted(index, mine.term(), term)));
+    }
+  }
+
+  /**
+   * A slow commit is no unknown one: the control plane would have to end the term for it. It has
+   * its own limits for clients and for the quorum. A change of the voters has only this one.
+   *
+   * @param leadsIn whether this member still leads in a term
+   */
+  void tick(long now, LongPredicate leadsIn) {
+    if (pending.isEmpty()) {
+      return;
+    }
+    List<Long> late =
+        pending.entrySet().stream()
+            .filter(e -> now >= e.getValue().deadline())
+            .filter(e -> e.getValue().isChange() || !leadsIn.test(e.getValue().term()))
+            .map(Map.Entry::getKey)
+            .toList();
+    late.forEach(index -> unknown(index, pending.remove(index)));
+  }
+
+  void close() {
+    while (!pending.isEmpty()) {
+      Map.Entry<Long, Pending> next = pending.pollFirstEntry();
+      unknown(next.getKey(), next.getValue());
+    }
+  }
+
+  private static void unknown(long index, Pending entry) {
+    entry
+        .done()
+        .failed(
+            new OutcomeUnknownException(
+                "it is unknown whether entry %d of term %d will commit"
+                    .formatted(index, entry.term())));
+  }
+}

@@ -1,0 +1,165 @@
+package dev.waggle.manager.core.membership.raft;
+
+import java.util.List;
+
+/**
+ * What one member holds: its log, the voters that the log names, and the state machine. The {@link
+ * Replicator} changes them, and this class keeps the three in step. Confined to the node's thread.
+ */
+public final class Replica {
+  private final RaftMember member;
+  private final RaftLog log;
+  private final StateMachine machine;
+  private final RaftRules rules;
+  private final VoterHistory history;
+  private final Snapshots snapshots;
+  private long applied;
+
+  public Replica(RaftMember member, RaftLog log, StateMachine machine, Background background) {
+    this(member, log, machine, background, RaftRules.ALL);
+  }
+
+  /**
+   * @param rules all of them; a test leaves one out
+   */
+  public Replica(
+      RaftMember member,
+      RaftLog log,
+      StateMachine machine,
+      Background background,
+      RaftRules rules) {
+    this.member = member;
+    this.log = log;
+    this.machine = machine;
+    this.rules = rules;
+    this.history = new VoterHistory(member.voters());
+    this.snapshots = new Snapshots(log, background, member.tuning());
+  }
+
+  public RaftMember member() {
+    return member;
+  }
+
+  public RaftLog log() {
+    return log;
+  }
+
+  public RaftRules rules() {
+    return rules;
+  }
+
+  StateMachine machine() {
+    return machine;
+  }
+
+  VoterHistory history() {
+    return history;
+  }
+
+  /** The configuration that counts (R9). */
+  public List<String> voters() {
+    return rules.configuration(history, log.commitIndex());
+  }
+
+  /** The newest configuration that no failure can take back. */
+  List<String> seated() {
+    return history.at(log.commitIndex());
+  }
+
+  /** The index of the newest list of voters. */
+  public long votersIndex() {
+    return history.newestIndex();
+  }
+
+  /** The index of the last entry applied or contained in the installed snapshot. */
+  public long applied() {
+    return applied;
+  }
+
+  /** Reads the voters, and gives the machine the stored snapshot unless it is further already. */
+  void load() {
+    history.load(log);
+    applied = machine.appliedIndex();
+    log.snapshot()
+        .filter(snapshot -> snapshot.index() > applied)
+        .ifPresent(
+            snapshot -> {
+              restore(snapshot);
+              snapshot.madeBy(machine.capture());
+            });
+    if (applied > log.lastAppended()) {
+      throw new IllegalArgumentException(
+          "the state machine is at index " + applied + ", beyond the end of the Raft log: " + log);
+    }
+    log.commitIndex(applied);
+  }
+
+  public void append(long first, List<LogEntry> entries) {
+    log.append(first, entries);
+    history.appended(first, entries);
+  }
+
+  public void cutFrom(long index) {
+    log.cutFrom(index);
+    history.cutFrom(index);
+  }
+
+  /**
+   * @param payload empty for a list of voters
+   */
+  public void apply(long index, byte[] payload) {
+    if (rules.appliesNext(machine.appliedIndex(), index)) {
+      machine.apply(index, log.termAt(index), payload);
+    }
+    applied = index;
+  }
+
+  /** The machine takes a leader's snapshot before the log does: that proves it to be whole. */
+  public void restore(StoredSnapshot snapshot) {
+    machine.install(snapshot.index(), snapshot.term(), snapshot.state());
+    applied = snapshot.index();
+  }
+
+  /** The log begins anew behind the snapshot that the machine has just taken. */
+  public void keep(StoredSnapshot restored) {
+    log.install(restored);
+    restored.madeBy(machine.capture());
+    history.load(log);
+  }
+
+  /** See {@link StateMachine#pauseMillis}. */
+  long pauseMillis() {
+    return machine.pauseMillis();
+  }
+
+  /** Whether as many entries were applied as the swarm's snapshot interval says. */
+  public boolean hasEntriesForSnapshot() {
+    return behind() >= machine.snapshotInterval().orElse(member.tuning().snapshotEntries());
+  }
+
+  /**
+   * Begins a snapshot, unless one is being written or nothing is new.
+   *
+   * @return whether it began one
+   */
+  public boolean beginSnapshot() {
+    boolean begins = !snapshots.isWriting() && behind() > 0;
+    if (begins) {
+      snapshots.begin(applied, history.at(applied), machine.capture());
+    }
+    return begins;
+  }
+
+  /** Runs {@code written} when a snapshot of all that is applied now is on disk. */
+  void snapshot(Runnable written) {
+    snapshots.whenIdle(
+        () -> {
+          beginSnapshot();
+          snapshots.whenIdle(written);
+        });
+  }
+
+  private long behind() {
+    return applied - log.snapshotIndex();
+  }
+}

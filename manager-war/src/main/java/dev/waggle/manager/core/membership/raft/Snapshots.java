@@ -1,0 +1,74 @@
+package dev.waggle.manager.core.membership.raft;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Supplier;
+
+/**
+ * The writing of a member's own snapshots, one at a time: they are staged in the same file.
+ * Confined to the node's thread.
+ */
+final class Snapshots {
+  private static final long MOST_TAIL_BYTES = 4 << 20;
+
+  private final RaftLog log;
+  private final Background background;
+  private final int keep;
+  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private boolean writing;
+
+  Snapshots(RaftLog log, Background background, RaftTuning tuning) {
+    this.log = log;
+    this.background = background;
+    this.keep = tuning.slowFollowerEntries();
+  }
+
+  boolean isWriting() {
+    return writing;
+  }
+
+  /** Runs it as soon as no snapshot is being written. */
+  void whenIdle(Runnable next) {
+    if (writing) {
+      waiting.add(next);
+    } else {
+      next.run();
+    }
+  }
+
+  /**
+   * Captures the state as of {@code index} now; it is encoded, encrypted and forced in the
+   * background, so that the log goes on meanwhile.
+   */
+  void begin(long index, List<String> voters, Supplier<byte[]> state) {
+    writing = true;
+    StoredSnapshot own = new StoredSnapshot(index, log.termAt(index), voters, state);
+    background.run(() -> log.stage(own), () -> staged(own));
+  }
+
+  private void staged(StoredSnapshot own) {
+    writing = false;
+    // A leader's snapshot may have overtaken it.
+    if (own.index() > log.snapshotIndex()) {
+      log.compact(own, tail(own.index()));
+    }
+    while (!writing && !waiting.isEmpty()) {
+      waiting.remove().run();
+    }
+  }
+
+  /** Some entries stay for members that are just a little behind. */
+  private long tail(long index) {
+    long base = index;
+    long kept = 0;
+    while (base > log.base() && index - base < keep) {
+      kept += log.entry(base).length();
+      if (kept > MOST_TAIL_BYTES) {
+        return base;
+      }
+      base--;
+    }
+    return base;
+  }
+}

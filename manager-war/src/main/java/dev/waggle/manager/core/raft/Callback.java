@@ -1,8 +1,0 @@
-package dev.waggle.manager.core.raft;
-
-/** Learns how a request to {@link RaftNode} ended: one of the two is called, once. */
-public interface Callback<T> {
-  void done(T result);
-
-  void failed(RuntimeException why);
-}

@@ -1,9 +1,0 @@
-/**
- * Consensus by the rules of Raft: what one member holds, who leads, and the rules that the
- * replicating library is held to. Pure code that the group of {@code adapter.raft} and the
- * simulations run alike.
- */
-@NullMarked
-package dev.waggle.manager.core.raft;
-
-import org.jspecify.annotations.NullMarked;

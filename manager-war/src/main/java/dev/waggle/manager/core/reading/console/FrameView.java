@@ -1,0 +1,14 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Survey;
+import java.util.List;
+
+/** The frame alone, for pages that have no view. */
+public record FrameView(long index, Frame frame, Window window, List<Ref> rows)
+    implements ViewAnswer {
+  static FrameView of(Survey survey) {
+    return new FrameView(
+        survey.index(), survey.frame(), new Window(0, 0, 1, 1, 1, 0, 0), List.of());
+  }
+}

@@ -1,0 +1,114 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.NetworkUse;
+import dev.waggle.manager.core.reading.health.NodeHealth;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** One network; the rows are who is attached: services, then tasks, then standalone containers. */
+public record NetworkView(
+    long index, Frame frame, NetworksView.Row network, Window window, List<Row> rows)
+    implements ViewAnswer {
+  private static final List<String> KINDS = List.of("service", "task", "container");
+
+  /**
+   * One that is attached.
+   *
+   * @param kind service, task or container
+   * @param address of a service its virtual IP
+   */
+  public record Row(
+      String id,
+      String kind,
+      String name,
+      Optional<String> service,
+      Optional<String> node,
+      Optional<String> address) {}
+
+  static NetworkView of(Survey survey, ViewQuery query) {
+    NetworkId id = References.network(survey.state(), query.id()).orThrow().id();
+    NetworkUse use =
+        survey.networks().stream()
+            .filter(one -> one.network().id().equals(id))
+            .findFirst()
+            .orElseThrow(() -> new RejectedException(Rejection.notFound("network", query.id())));
+    List<Row> all = new ArrayList<>();
+    for (Service service : use.services()) {
+      all.add(
+          new Row(
+              service.key(),
+              "service",
+              service.name(),
+              Optional.of(service.name()),
+              Optional.empty(),
+              service.endpoint().vipOn(id).map(Ipv4::withoutLength)));
+    }
+    all.sort(Comparator.comparing(Row::name));
+    for (ServiceHealth service : survey.services()) {
+      service
+          .attempts()
+          .forEach(attempt -> task(survey, id, service, attempt.task()).ifPresent(all::add));
+    }
+    survey.nodes().forEach(node -> containers(id, node).forEach(all::add));
+    Window.Page<Row> page =
+        Window.cut(
+            query,
+            all,
+            row ->
+                query.finds(row.id(), row.name(), row.node().orElse(""), row.address().orElse("")),
+            Comparator.comparingInt(row -> KINDS.indexOf(row.kind())));
+    return new NetworkView(
+        survey.index(),
+        survey.frame(),
+        NetworksView.row(survey.state(), use),
+        page.window(),
+        page.rows(row -> row));
+  }
+
+  private static Optional<Row> task(Survey survey, NetworkId id, ServiceHealth service, Task task) {
+    return task.attachmentsOrEmpty().stream()
+        .filter(on -> on.network().id().equals(id) && !task.state().isTerminal())
+        .findFirst()
+        .map(
+            on ->
+                new Row(
+                    task.key(),
+                    "task",
+                    TasksView.name(survey, service, task),
+                    Optional.of(service.name()),
+                    task.nodeId().map(survey::nameOf),
+                    on.addresses().stream().findFirst().map(Ipv4::withoutLength)));
+  }
+
+  private static Stream<Row> containers(NetworkId id, NodeHealth node) {
+    return NetworkGuests.of(node.node()).stream()
+        .flatMap(
+            guest ->
+                guest.addresses().stream()
+                    .filter(at -> at.network().equals(id))
+                    .map(
+                        at ->
+                            new Row(
+                                guest.id(),
+                                "container",
+                                Texts.cut(guest.names().stream().findFirst().orElse(guest.id())),
+                                Optional.empty(),
+                                Optional.of(node.name()),
+                                Optional.of(at.ip()))));
+  }
+}

@@ -1,0 +1,121 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.NetworkUse;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.Some;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.manager.core.state.lookup.NetworkGuests;
+import dev.waggle.model.net.OverlayLabels;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.spec.Driver;
+import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.model.spec.network.PortConfig;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The swarm's networks, and its published ports. */
+public record NetworksView(
+    long index, Frame frame, List<OpenPort> ports, int morePorts, Window window, List<Row> rows)
+    implements ViewAnswer {
+  private static final int PORTS = 100;
+
+  /**
+   * One network.
+   *
+   * @param containers that are no tasks
+   */
+  public record Row(
+      String id,
+      String name,
+      Optional<String> stack,
+      Health health,
+      String driver,
+      List<String> subnets,
+      long used,
+      long size,
+      String text,
+      boolean ingress,
+      boolean attachable,
+      boolean internal,
+      boolean encrypted,
+      Some services,
+      long tasks,
+      int containers,
+      Optional<String> why,
+      Instant created) {}
+
+  private record Published(ServiceHealth service, PortConfig port) {}
+
+  static NetworksView of(Survey survey, ViewQuery query) {
+    Optional<ServiceHealth> service = query.service().map(survey::service);
+    Window.Page<NetworkUse> page =
+        Window.cut(
+            query,
+            survey.networks(),
+            use ->
+                query.admits(use.health())
+                    && query.admitsStack(use.stack())
+                    && query.finds(use.network().key(), use.name())
+                    && service
+                        .map(one -> ServiceDetail.isAmong(one.service(), use.services()))
+                        .orElse(true),
+            query.sort().equals("used")
+                ? Comparator.comparingDouble(NetworkUse::fullness).reversed()
+                : Comparator.comparing(NetworkUse::name));
+    List<Published> ports =
+        survey.services().stream()
+            .flatMap(
+                one ->
+                    one.service().endpoint().portsOrEmpty().stream()
+                        .map(port -> new Published(one, port)))
+            .sorted(Comparator.comparingLong(one -> one.port().publishedPortOrZero()))
+            .toList();
+    return new NetworksView(
+        survey.index(),
+        survey.frame(),
+        ports.stream()
+            .limit(PORTS)
+            .map(one -> OpenPort.of(survey, one.service(), one.port()))
+            .toList(),
+        Math.max(0, ports.size() - PORTS),
+        page.window(),
+        page.rows(use -> row(survey.state(), use)));
+  }
+
+  static Row row(ClusterState state, NetworkUse use) {
+    Network network = use.network();
+    NetworkSpec spec = network.spec();
+    return new Row(
+        network.key(),
+        use.name(),
+        use.stack(),
+        use.health(),
+        Overlay.isAskedBy(network)
+            ? OverlayLabels.DRIVER
+            : Texts.cut(spec.driverConfiguration().flatMap(Driver::name).orElse("")),
+        use.overlay().stream()
+            .flatMap(overlay -> overlay.pools().configs().stream())
+            .flatMap(pool -> pool.subnet().stream())
+            .toList(),
+        use.used(),
+        use.size(),
+        use.text(),
+        spec.isIngress(),
+        spec.isAttachable(),
+        spec.isInternal(),
+        use.overlay().filter(Overlay::isEncrypted).isPresent(),
+        Some.of(use.services().stream().map(Service::name)),
+        state.holdings().tasksOn(network.id()).count(),
+        spec.isAttachable() ? NetworkGuests.on(state, network.id()).size() : 0,
+        use.why(),
+        network.createdAt());
+  }
+}

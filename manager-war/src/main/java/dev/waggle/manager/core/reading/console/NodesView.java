@@ -1,0 +1,146 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.NodeHealth;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.spec.Platform;
+import dev.waggle.model.spec.Resources;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The nodes, with what is reserved on each. */
+public record NodesView(long index, Frame frame, String summary, Window window, List<Row> rows)
+    implements ViewAnswer {
+  private static final int LABELS = 8;
+  private static final int PINS = 20;
+
+  /**
+   * One node.
+   *
+   * @param waggle how its version compares with this manager's: nodes report no number
+   * @param pins the volumes that are pinned to it
+   */
+  public record Row(
+      String id,
+      String name,
+      long version,
+      Health health,
+      String role,
+      String state,
+      String availability,
+      Optional<Boolean> reachable,
+      Optional<String> address,
+      Amount cpu,
+      Amount memory,
+      int tasks,
+      Optional<String> waggle,
+      Optional<String> engine,
+      Optional<String> platform,
+      List<String> labels,
+      List<String> pins,
+      int morePins,
+      Optional<String> why,
+      Optional<Instant> since) {}
+
+  static NodesView of(Survey survey, ViewQuery query) {
+    Optional<NodeId> only = query.node().map(survey::node);
+    Optional<ServiceHealth> service = query.service().map(survey::service);
+    Window.Page<NodeHealth> page =
+        Window.cut(
+            query,
+            survey.nodes(),
+            node ->
+                query.finds(node)
+                    && query.admits(node.health())
+                    && only.map(node.node().id()::equals).orElse(true)
+                    && service.map(one -> survey.runsOn(one, node.node().id())).orElse(true),
+            order(survey, query.sort()));
+    return new NodesView(
+        survey.index(),
+        survey.frame(),
+        summary(survey),
+        page.window(),
+        page.rows(node -> row(survey, node)));
+  }
+
+  private static Comparator<NodeHealth> order(Survey survey, String key) {
+    return switch (key) {
+      case "state" -> Comparator.comparing(NodeHealth::health);
+      case "role" -> Comparator.comparing(NodeHealth::role);
+      case "cpu" ->
+          Comparator.comparingLong(
+              node -> -Amount.reserved(node, survey.checks(), Resources::nanoCpusOrZero));
+      case "memory" ->
+          Comparator.comparingLong(
+              node -> -Amount.reserved(node, survey.checks(), Resources::memoryBytesOrZero));
+      case "tasks" -> Comparator.comparingInt(node -> -survey.placedOn(node.node().id()).size());
+      default -> Comparator.comparing(NodeHealth::name);
+    };
+  }
+
+  /** "5 nodes, 1 Down". */
+  private static String summary(Survey survey) {
+    Map<String, Long> counts =
+        survey.nodes().stream()
+            .collect(Collectors.groupingBy(NodeHealth::state, TreeMap::new, Collectors.counting()));
+    return Words.count(survey.nodes().size(), "node")
+        + counts.entrySet().stream()
+            .filter(count -> !count.getKey().equals(NodeHealth.READY))
+            .map(count -> ", " + count.getValue() + " " + count.getKey())
+            .collect(Collectors.joining());
+  }
+
+  private static Row row(Survey survey, NodeHealth judged) {
+    Node node = judged.node();
+    List<String> pins = Labels.pins(node.spec());
+    Platform platform = node.description().platform();
+    return new Row(
+        node.key(),
+        judged.name(),
+        node.version().index(),
+        judged.health(),
+        judged.role(),
+        judged.state(),
+        node.spec().availabilityOrDefault().apiName(),
+        judged.reachable(),
+        node.status().addr(),
+        Amount.cpu(judged, survey.checks()),
+        Amount.memory(judged, survey.checks()),
+        survey.placedOn(node.id()).size(),
+        waggle(survey, node),
+        node.description().engine().engineVersion().map(Texts::cut),
+        platform
+            .os()
+            .map(os -> Texts.cut(os + platform.architecture().map(kind -> "/" + kind).orElse(""))),
+        Texts.names(judged.labels(), LABELS),
+        Texts.names(pins.stream().map(key -> NodePins.data(node, key).source()), PINS),
+        Math.max(0, pins.size() - PINS),
+        judged.why(survey),
+        judged.since());
+  }
+
+  private static Optional<String> waggle(Survey survey, Node node) {
+    long format = node.bookkeeping().readsFormat().orElse(0);
+    return survey
+        .facts()
+        .managers()
+        .filter(any -> !node.hostname().isEmpty())
+        .map(
+            any ->
+                format == Cluster.FORMAT ? "current" : format < Cluster.FORMAT ? "older" : "newer");
+  }
+}

@@ -1,0 +1,63 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.reading.health.Attempt;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.Some;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.spec.network.PublishMode;
+
+/**
+ * A published port, and where it is open now.
+ *
+ * @param published 0 if each task gets a port of its host's choice
+ * @param open names of nodes
+ */
+public record OpenPort(
+    long published,
+    long target,
+    String protocol,
+    String mode,
+    String service,
+    Some open,
+    String text) {
+  static OpenPort of(Survey survey, ServiceHealth service, PortConfig port) {
+    boolean inMesh = port.publishModeOrDefault() == PublishMode.INGRESS;
+    Some open =
+        inMesh
+            ? survey.meshNodes()
+            : Some.of(
+                service.attempts().stream()
+                    .filter(Attempt::isRunning)
+                    .flatMap(one -> one.task().nodeId().stream())
+                    .distinct()
+                    .map(survey::nameOf));
+    int all = survey.nodes().size();
+    String where =
+        open.total() == all && all > 1
+            ? "all " + all + " nodes"
+            : open.total() + " of " + Words.count(all, "node");
+    return new OpenPort(
+        port.publishedPortOrZero(),
+        port.targetPortOrZero(),
+        port.protocolOrDefault().apiName(),
+        port.publishModeOrDefault().apiName(),
+        service.name(),
+        open,
+        open.total() == 0
+            ? "Not open on any node"
+            : "Open on "
+                + (open.total() == 1 ? open.names().get(0) : where)
+                + (inMesh && service.running() == 0 ? ", but no task runs" : ""));
+  }
+
+  /** "8080→80/tcp". */
+  static String brief(PortConfig port) {
+    return (port.publishedPortOrZero() == 0 ? "*" : Long.toString(port.publishedPortOrZero()))
+        + "→"
+        + port.targetPortOrZero()
+        + "/"
+        + port.protocolOrDefault().apiName();
+  }
+}

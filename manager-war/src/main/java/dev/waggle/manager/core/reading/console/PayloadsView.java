@@ -1,0 +1,80 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.PayloadUse;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.Some;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.model.object.Service;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The secrets or the configs, and who uses them. Their bytes are never here. */
+public record PayloadsView(long index, Frame frame, Window window, List<Row> rows)
+    implements ViewAnswer {
+  private static final int LABELS = 8;
+
+  /**
+   * One secret or config.
+   *
+   * @param labels their names, without the one of the stack
+   * @param bytes the size of a config
+   * @param driver of a secret whose value a plugin has, so that it cannot be replaced
+   */
+  public record Row(
+      String id,
+      String name,
+      long version,
+      Optional<String> stack,
+      Health health,
+      List<String> labels,
+      Some usedBy,
+      String text,
+      Optional<Long> bytes,
+      Optional<String> driver,
+      Instant created,
+      Instant changed) {}
+
+  static PayloadsView of(Survey survey, ViewQuery query, List<PayloadUse> all) {
+    Optional<ServiceHealth> service = query.service().map(survey::service);
+    Window.Page<PayloadUse> page =
+        Window.cut(
+            query,
+            all,
+            use ->
+                query.admits(use.health())
+                    && query.admitsStack(use.stack())
+                    && query.finds(use.id(), use.name())
+                    && service
+                        .map(one -> ServiceDetail.isAmong(one.service(), use.services()))
+                        .orElse(true),
+            query.sort().equals("created")
+                ? Comparator.<PayloadUse, Instant>comparing(use -> use.meta().createdAt())
+                    .reversed()
+                : Comparator.comparing(PayloadUse::name));
+    return new PayloadsView(
+        survey.index(), survey.frame(), page.window(), page.rows(PayloadsView::row));
+  }
+
+  private static Row row(PayloadUse use) {
+    return new Row(
+        use.id(),
+        use.name(),
+        use.meta().version().index(),
+        use.stack(),
+        use.health(),
+        Texts.names(
+            use.labels().stream().filter(name -> !name.equals(Texts.STACK)).map(Texts::key),
+            LABELS),
+        Some.of(use.services().stream().map(Service::name)),
+        use.text(),
+        use.bytes(),
+        use.driver().map(Texts::cut),
+        use.meta().createdAt(),
+        use.meta().updatedAt());
+  }
+}

@@ -1,0 +1,81 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.Survey;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Objects of all kinds by name or id: whole names first, then those that begin with the text. */
+public record SearchView(long index, Frame frame, Window window, List<Row> rows)
+    implements ViewAnswer {
+  /** An id is only looked for from this length on: one letter begins too many by chance. */
+  private static final int SHORTEST_ID = 4;
+
+  /**
+   * One object.
+   *
+   * @param kind service, node, stack, network, secret or config
+   */
+  public record Row(String id, String kind, String name, Health health, String text) {}
+
+  static SearchView of(Survey survey, ViewQuery query) {
+    List<Row> all =
+        Stream.of(
+                survey.services().stream()
+                    .map(
+                        one ->
+                            new Row(
+                                one.service().key(),
+                                "service",
+                                one.name(),
+                                one.health(),
+                                one.summary())),
+                survey.nodes().stream()
+                    .map(
+                        one ->
+                            new Row(
+                                one.node().key(),
+                                "node",
+                                one.name(),
+                                one.health(),
+                                one.state() + ", " + one.role())),
+                survey.stacks().stream()
+                    .map(one -> new Row(one.name(), "stack", one.name(), one.health(), one.text())),
+                survey.networks().stream()
+                    .map(
+                        one ->
+                            new Row(
+                                one.network().key(),
+                                "network",
+                                one.name(),
+                                one.health(),
+                                one.text())),
+                survey.secrets().stream()
+                    .map(one -> new Row(one.id(), "secret", one.name(), one.health(), one.text())),
+                survey.configs().stream()
+                    .map(one -> new Row(one.id(), "config", one.name(), one.health(), one.text())))
+            .flatMap(Function.identity())
+            .toList();
+    String text = query.text();
+    Window.Page<Row> page =
+        Window.cut(
+            query,
+            all,
+            row ->
+                !text.isEmpty()
+                    && query.finds(text.length() < SHORTEST_ID ? "" : row.id(), row.name()),
+            Comparator.comparingInt(row -> rank(row.name().toLowerCase(Locale.ROOT), text)));
+    return new SearchView(survey.index(), survey.frame(), page.window(), page.rows(row -> row));
+  }
+
+  private static int rank(String name, String text) {
+    if (name.equals(text)) {
+      return 0;
+    }
+    return name.startsWith(text) ? 1 : 2;
+  }
+}

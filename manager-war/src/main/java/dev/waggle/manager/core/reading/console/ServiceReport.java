@@ -1,0 +1,97 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.deciders.restart.Failing;
+import dev.waggle.manager.core.reading.health.Attempt;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.NodeRefusals;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SlotChain;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.reading.policy.AutoscaleReport;
+import dev.waggle.manager.core.reading.policy.PolicyReport;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Node;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Why a service does not run as wanted, and what would help.
+ *
+ * @param nodes whether each would take one more task
+ * @param slots its tasks that do not run, or that follow a failure
+ */
+public record ServiceReport(
+    long index,
+    Ref service,
+    Health health,
+    String summary,
+    Optional<String> why,
+    Optional<Failing> failing,
+    List<String> help,
+    List<NodeAnswer> nodes,
+    int moreNodes,
+    List<TasksView.Row> slots,
+    int moreSlots,
+    List<PolicyReport> policies) {
+  private static final int NODES = 200;
+  private static final int SLOTS = 50;
+
+  /** One node's answer. */
+  public record NodeAnswer(Ref node, boolean accepts, String text) {}
+
+  static ServiceReport of(Survey survey, ServiceHealth service) {
+    NodeRefusals refusals = service.refusals();
+    List<NodeAnswer> nodes =
+        survey.nodes().stream().limit(NODES).map(one -> answer(one.node(), refusals)).toList();
+    List<Attempt> notable =
+        service.attempts().stream()
+            .filter(
+                attempt ->
+                    attempt.isCurrent()
+                        && (!attempt.health().isAsWanted()
+                            || !SlotChain.mishaps(survey.state(), attempt).isEmpty()))
+            .sorted(Comparator.comparing(Attempt::health))
+            .toList();
+    return new ServiceReport(
+        survey.index(),
+        new Ref(service.service().key(), service.name()),
+        service.health(),
+        service.summary(),
+        service.why(),
+        service.failing(),
+        service.help(),
+        nodes,
+        survey.nodes().size() - nodes.size(),
+        notable.stream()
+            .limit(SLOTS)
+            .map(attempt -> TasksView.row(survey, service, attempt))
+            .toList(),
+        Math.max(0, notable.size() - SLOTS),
+        PolicyReport.of(survey.state(), service.service(), survey::takesTasks));
+  }
+
+  /** With the figures by which the service autoscales. */
+  public ServiceReport withFigures(ClusterState state, Figures known) {
+    List<PolicyReport> told =
+        state
+            .services()
+            .get(new ServiceId(service.id()))
+            .map(
+                stored ->
+                    policies.stream()
+                        .map(one -> AutoscaleReport.withFigures(one, state, stored, known))
+                        .toList())
+            .orElse(policies);
+    return new ServiceReport(
+        index, service, health, summary, why, failing, help, nodes, moreNodes, slots, moreSlots,
+        told);
+  }
+
+  private static NodeAnswer answer(Node node, NodeRefusals refusals) {
+    Optional<String> refusal = refusals.by(node).map(one -> one.text().get());
+    return new NodeAnswer(Ref.of(node), refusal.isEmpty(), refusal.orElse("has room for a task"));
+  }
+}

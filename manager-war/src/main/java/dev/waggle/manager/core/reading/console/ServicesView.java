@@ -1,0 +1,126 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.deciders.restart.Failing;
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.StackHealth;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.reading.health.UpdateProgress;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The services.
+ *
+ * @param stacks names to filter by
+ */
+public record ServicesView(
+    long index, Frame frame, List<String> stacks, Window window, List<Row> rows)
+    implements ViewAnswer {
+  private static final int STACKS = 100;
+  private static final int PORTS = 4;
+
+  /**
+   * One service.
+   *
+   * @param replicas if it can be scaled
+   * @param rollBackTo what a rollback would bring back
+   */
+  public record Row(
+      String id,
+      String name,
+      long version,
+      Optional<String> stack,
+      String mode,
+      Health health,
+      long running,
+      long wanted,
+      Optional<Long> replicas,
+      String count,
+      String image,
+      Optional<String> why,
+      Optional<Failing> failing,
+      Optional<UpdateProgress> update,
+      Optional<Instant> nextRun,
+      Optional<String> rollBackTo,
+      List<String> ports,
+      Instant changed,
+      Optional<String> changedBy) {}
+
+  static ServicesView of(Survey survey, ViewQuery query) {
+    Optional<NodeId> node = query.node().map(survey::node);
+    Window.Page<ServiceHealth> page =
+        Window.cut(
+            query,
+            survey.services(),
+            service ->
+                query.admits(service.health())
+                    && query.admitsStack(service.stack())
+                    && query.finds(service.service().key(), service.name(), service.image())
+                    && node.map(id -> survey.runsOn(service, id)).orElse(true),
+            order(query.sort()));
+    return new ServicesView(
+        survey.index(),
+        survey.frame(),
+        survey.stacks().stream().limit(STACKS).map(StackHealth::name).toList(),
+        page.window(),
+        page.rows(service -> row(survey, service)));
+  }
+
+  private static Comparator<ServiceHealth> order(String key) {
+    return switch (key) {
+      case "state" -> Comparator.comparing(ServiceHealth::health);
+      case "running" -> Comparator.comparingLong(ServiceHealth::running).reversed();
+      case "image" -> Comparator.comparing(ServiceHealth::image);
+      case "changed" ->
+          Comparator.<ServiceHealth, Instant>comparing(one -> one.service().updatedAt()).reversed();
+      default -> Comparator.comparing(ServiceHealth::name);
+    };
+  }
+
+  static Row row(Survey survey, ServiceHealth judged) {
+    Service service = judged.service();
+    ServiceSpec spec = service.spec();
+    return new Row(
+        service.key(),
+        judged.name(),
+        service.version().index(),
+        judged.stack(),
+        (Place.isOnNodes(service) ? "global" : "replicated") + (spec.isJob() ? "-job" : ""),
+        judged.health(),
+        judged.running(),
+        judged.wanted(),
+        spec.isReplicated() ? Optional.of(spec.replicas()) : Optional.empty(),
+        judged.count(),
+        judged.image(),
+        judged.why(),
+        judged.failing(),
+        UpdateProgress.of(survey.state(), judged),
+        service.cron().flatMap(CronState::next),
+        SpecChange.specAfterRollback(service).map(previous -> rollBackTo(spec, previous)),
+        service.endpoint().portsOrEmpty().stream().limit(PORTS).map(OpenPort::brief).toList(),
+        service.updatedAt(),
+        survey.facts().authors().of(survey.state(), service.id()));
+  }
+
+  private static String rollBackTo(ServiceSpec now, ServiceSpec previous) {
+    String image = Texts.image(previous.taskTemplateOrEmpty());
+    if (!image.equals(Texts.image(now.taskTemplateOrEmpty()))) {
+      return image;
+    }
+    return previous.isReplicated() && previous.replicas() != now.replicas()
+        ? Words.count(previous.replicas(), "replica")
+        : "the previous definition";
+  }
+}

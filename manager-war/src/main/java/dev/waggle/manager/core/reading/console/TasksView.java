@@ -1,0 +1,178 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.reading.health.Attempt;
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.SlotChain;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.TaskMove;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The tasks that stand for their slots; the earlier ones, too, if the query asks. */
+public record TasksView(long index, Frame frame, Window window, List<Row> rows)
+    implements ViewAnswer {
+  /**
+   * One task.
+   *
+   * @param state Docker's, or waiting, stopping, unknown
+   * @param tries one more than the tasks that went wrong right before it
+   */
+  public record Row(
+      String id,
+      String name,
+      String service,
+      long slot,
+      Health health,
+      String state,
+      Optional<String> node,
+      String image,
+      Instant since,
+      Optional<String> why,
+      long tries,
+      Optional<String> chain) {}
+
+  static TasksView of(Survey survey, ViewQuery query) {
+    return of(
+        survey,
+        query,
+        query.service().map(name -> List.of(survey.service(name))).orElseGet(survey::services));
+  }
+
+  static TasksView of(Survey survey, ViewQuery query, List<ServiceHealth> services) {
+    Optional<NodeId> node = query.node().map(survey::node);
+    List<Survey.Placed> all = new ArrayList<>();
+    for (ServiceHealth service : services) {
+      for (Attempt attempt : service.attempts()) {
+        if (query.earlier() || attempt.isCurrent()) {
+          all.add(new Survey.Placed(service, attempt));
+        }
+      }
+    }
+    Window.Page<Survey.Placed> page =
+        Window.cut(
+            query, all, one -> matches(survey, query, node, one), order(survey, query.sort()));
+    return new TasksView(
+        survey.index(),
+        survey.frame(),
+        page.window(),
+        page.rows(one -> row(survey, one.service(), one.attempt())));
+  }
+
+  private static boolean matches(
+      Survey survey, ViewQuery query, Optional<NodeId> node, Survey.Placed one) {
+    Task task = one.attempt().task();
+    return query.admits(one.attempt().health())
+        && (node.isEmpty() || node.equals(task.nodeId()))
+        && (query.slot().isEmpty() || query.slot().get() == task.slot())
+        && (query.stack().isEmpty() || query.admitsStack(one.service().stack()))
+        && (query.text().isEmpty()
+            || query.finds(task.key(), name(survey, one.service(), task), nodeName(survey, task)));
+  }
+
+  private static Comparator<Survey.Placed> order(Survey survey, String key) {
+    return switch (key) {
+      case "state" -> Comparator.comparing(one -> one.attempt().health());
+      case "node" -> {
+        Map<Optional<NodeId>, String> names = new HashMap<>();
+        yield Comparator.comparing(
+            one ->
+                names.computeIfAbsent(
+                    one.attempt().task().nodeId(), id -> nodeName(survey, one.attempt().task())));
+      }
+      case "since" ->
+          Comparator.<Survey.Placed, Instant>comparing(one -> one.attempt().since()).reversed();
+      default ->
+          Comparator.<Survey.Placed, String>comparing(one -> one.service().name())
+              .thenComparingLong(one -> one.attempt().task().slot());
+    };
+  }
+
+  private static String nodeName(Survey survey, Task task) {
+    return task.nodeId().map(survey::nameOf).orElse("");
+  }
+
+  static String name(Survey survey, ServiceHealth service, Task task) {
+    return service.name()
+        + "."
+        + (Place.isOnNodes(service.service())
+            ? nodeName(survey, task)
+            : Long.toString(task.slot()));
+  }
+
+  static Row row(Survey survey, ServiceHealth service, Attempt attempt) {
+    Task task = attempt.task();
+    List<Task> mishaps = SlotChain.mishaps(survey.state(), attempt);
+    return new Row(
+        task.key(),
+        name(survey, service, task),
+        service.name(),
+        task.slot(),
+        attempt.health(),
+        state(survey, attempt),
+        task.nodeId().map(survey::nameOf),
+        survey.state().specOf(task).map(spec -> Texts.image(spec.taskTemplate())).orElse(""),
+        attempt.since(),
+        why(survey, service, attempt),
+        SlotChain.tries(attempt, mishaps),
+        SlotChain.of(survey, attempt, mishaps));
+  }
+
+  private static String state(Survey survey, Attempt attempt) {
+    Task task = attempt.task();
+    if (task.state().isTerminal()) {
+      return task.state().apiName();
+    }
+    if (attempt.isWaiting() || task.desiredState() == TaskState.READY) {
+      return "waiting";
+    }
+    if (Attempt.isLost(survey.state(), task)) {
+      return "unknown";
+    }
+    return attempt.phase() == Attempt.Phase.STOPS ? "stopping" : task.state().apiName();
+  }
+
+  private static Optional<String> move(Survey survey, Task task) {
+    if (survey.state().isMovingAway(task)) {
+      return Optional.of("runs until the new task has taken over");
+    }
+    return task.bookkeeping()
+        .move()
+        .filter(TaskMove::open)
+        .flatMap(move -> survey.state().tasks().get(move.from()))
+        .map(old -> "moves here from " + nodeName(survey, old));
+  }
+
+  private static Optional<String> why(Survey survey, ServiceHealth service, Attempt attempt) {
+    Task task = attempt.task();
+    return switch (attempt.phase()) {
+      case RUNS ->
+          attempt
+              .loop()
+              .map(loop -> "runs again after " + loop.count() + " failures")
+              .or(() -> move(survey, task));
+      case WAITS -> Optional.of(service.waiting(task).of(task));
+      case RETRIES -> attempt.lastError(survey.state());
+      case STARTS ->
+          task.status()
+              .message()
+              .filter(message -> task.state() == TaskState.PREPARING)
+              .filter(message -> !message.equals(task.state().apiName()))
+              .map(Texts::cut)
+              .or(() -> move(survey, task));
+      case LOST -> Optional.of(nodeName(survey, task) + " is Down");
+      default -> Texts.error(survey.state(), task);
+    };
+  }
+}

@@ -1,0 +1,115 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.reading.health.Frame;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.NodeHealth;
+import dev.waggle.manager.core.reading.health.ServiceHealth;
+import dev.waggle.manager.core.reading.health.Survey;
+import dev.waggle.model.id.NodeId;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * Where what runs: a row for each node, a chip for each service on it.
+ *
+ * @param services names to choose from
+ */
+public record TopologyView(
+    long index, Frame frame, List<String> services, Window window, List<Row> rows)
+    implements ViewAnswer {
+  private static final int CHOICES = 200;
+
+  /** The rows of a page share these, so that few nodes show all, and many stay small. */
+  private static final int CHIPS = 360;
+
+  private static final int FEWEST_CHIPS = 3;
+  private static final int MOST_CHIPS = 40;
+
+  /** One node. */
+  public record Row(
+      String id,
+      String name,
+      Health health,
+      String role,
+      String state,
+      Amount cpu,
+      Amount memory,
+      int tasks,
+      List<Chip> chips,
+      int moreChips) {}
+
+  /**
+   * The tasks of one service on a node.
+   *
+   * @param chosen present if the query names the service or its stack
+   */
+  public record Chip(String name, int count, Health health, Optional<Boolean> chosen) {}
+
+  static TopologyView of(Survey survey, ViewQuery query) {
+    Optional<ServiceHealth> named = query.service().map(survey::service);
+    Optional<NodeId> only = query.node().map(survey::node);
+    Predicate<ServiceHealth> chosen =
+        service ->
+            named.filter(service::equals).isPresent()
+                || (query.stack().isPresent() && query.admitsStack(service.stack()));
+    Window.Page<NodeHealth> page =
+        Window.cut(
+            query,
+            survey.nodes(),
+            node ->
+                query.finds(node)
+                    && query.admits(node.health())
+                    && only.map(node.node().id()::equals).orElse(true),
+            query.sort().equals("name")
+                ? Comparator.comparing(NodeHealth::name)
+                : Comparator.comparing(NodeHealth::health));
+    int most =
+        Math.max(FEWEST_CHIPS, Math.min(MOST_CHIPS, CHIPS / Math.max(1, page.elements().size())));
+    return new TopologyView(
+        survey.index(),
+        survey.frame(),
+        survey.services().stream().limit(CHOICES).map(ServiceHealth::name).toList(),
+        page.window(),
+        page.rows(node -> row(survey, node, chips(survey, node, chosen), most)));
+  }
+
+  private static Row row(Survey survey, NodeHealth node, List<Chip> chips, int most) {
+    return new Row(
+        node.node().key(),
+        node.name(),
+        node.health(),
+        node.role(),
+        node.state(),
+        Amount.cpu(node, survey.checks()),
+        Amount.memory(node, survey.checks()),
+        chips.stream().mapToInt(Chip::count).sum(),
+        chips.stream().limit(most).toList(),
+        Math.max(0, chips.size() - most));
+  }
+
+  private static List<Chip> chips(Survey survey, NodeHealth node, Predicate<ServiceHealth> chosen) {
+    Map<String, Chip> chips = new TreeMap<>();
+    for (Survey.Placed placed : survey.placedOn(node.node().id())) {
+      ServiceHealth service = placed.service();
+      chips.merge(
+          service.name(),
+          new Chip(
+              service.name(),
+              1,
+              placed.attempt().health(),
+              chosen.test(service) ? Optional.of(true) : Optional.empty()),
+          (one, other) ->
+              new Chip(
+                  one.name(), one.count() + 1, one.health().orWorse(other.health()), one.chosen()));
+    }
+    return chips.values().stream()
+        .sorted(
+            Comparator.<Chip, Boolean>comparing(chip -> chip.chosen().isEmpty())
+                .thenComparing(chip -> !chip.health().isProblem()))
+        .toList();
+  }
+}

@@ -1,0 +1,167 @@
+package dev.waggle.manager.core.reading.console;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.reading.health.Health;
+import dev.waggle.manager.core.reading.health.NodeHealth;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.meta.Printable;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Which view is wanted, and which rows of it. Equal queries have equal answers.
+ *
+ * @param id what names the object of a view of one; else empty
+ * @param text in lower case; empty matches all
+ * @param states that a row may have
+ * @param earlier whether a slot's earlier tasks are rows, too
+ * @param sort one of the view's keys; empty if it has none
+ */
+public record ViewQuery(
+    ViewKind kind,
+    String id,
+    String text,
+    Optional<String> service,
+    Optional<String> node,
+    Optional<String> stack,
+    Optional<Long> slot,
+    Set<Health> states,
+    boolean earlier,
+    String sort,
+    boolean reversed,
+    int page,
+    int limit) {
+  public static final int LARGEST_LIMIT = 500;
+
+  private static final int LONGEST_VALUE = 256;
+  private static final List<String> PARAMETERS =
+      List.of("q", "service", "node", "stack", "slot", "state", "sort", "page", "limit");
+
+  /**
+   * @param path below {@code /view/}, such as {@code services/web}
+   * @throws RejectedException if there is no such view, or a parameter is wrong
+   */
+  public static ViewQuery parse(String path, Map<String, List<String>> parameters) {
+    String[] parts = path.split("/", 2);
+    String id = parts.length > 1 ? parts[1] : "";
+    ViewKind kind = kind(id.isEmpty() ? parts[0] : parts[0] + "/{id}", path);
+    Map<String, String> said = single(parameters);
+    String sort = said.getOrDefault("sort", kind.sorts().stream().findFirst().orElse(""));
+    String key = sort.startsWith("-") ? sort.substring(1) : sort;
+    if (!kind.sorts().isEmpty() && !kind.sorts().contains(key)) {
+      throw invalid("sort", sort, "use one of " + String.join(", ", kind.sorts()));
+    }
+    String state = said.getOrDefault("state", "");
+    return new ViewQuery(
+        kind,
+        id,
+        said.getOrDefault("q", "").strip().toLowerCase(Locale.ROOT),
+        Optional.ofNullable(said.get("service")),
+        Optional.ofNullable(said.get("node")),
+        Optional.ofNullable(said.get("stack")),
+        number(said, "slot", 0, Integer.MAX_VALUE).map(Long::valueOf),
+        states(state),
+        state.equals("all"),
+        key,
+        !key.equals(sort),
+        number(said, "page", 1, Integer.MAX_VALUE).orElse(1),
+        number(said, "limit", 1, LARGEST_LIMIT).orElse(kind.limit()));
+  }
+
+  private static ViewKind kind(String pattern, String path) {
+    return Stream.of(ViewKind.values())
+        .filter(kind -> kind.path().equals(pattern))
+        .findFirst()
+        .orElseThrow(() -> new RejectedException(Rejection.notFound("view", Texts.cut(path))));
+  }
+
+  private static Map<String, String> single(Map<String, List<String>> parameters) {
+    Map<String, String> said = new HashMap<>();
+    new TreeMap<>(parameters)
+        .forEach(
+            (name, values) -> {
+              if (!PARAMETERS.contains(name)) {
+                throw refused(
+                    "unknown parameter "
+                        + Texts.cut(name)
+                        + ": use "
+                        + String.join(", ", PARAMETERS));
+              }
+              for (String value : values) {
+                if (value.length() > LONGEST_VALUE) {
+                  throw invalid(name, value, "use at most " + LONGEST_VALUE + " characters");
+                }
+                if (!value.isEmpty() && said.put(name, value) != null) {
+                  throw refused("parameter " + name + " is repeated: give it once");
+                }
+              }
+            });
+    return said;
+  }
+
+  private static Set<Health> states(String word) {
+    Set<Health> states =
+        Stream.of(Health.values())
+            .filter(
+                health ->
+                    switch (word) {
+                      case "", "all" -> true;
+                      case "trouble" -> !health.isAsWanted();
+                      default -> health.apiName().equals(word);
+                    })
+            .collect(Collectors.toUnmodifiableSet());
+    if (states.isEmpty()) {
+      throw invalid("state", word, "use one of bad, warn, busy, ok, idle, trouble, all");
+    }
+    return states;
+  }
+
+  private static Optional<Integer> number(
+      Map<String, String> said, String name, int least, int most) {
+    return Optional.ofNullable(said.get(name))
+        .map(
+            text -> {
+              long number = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : -1;
+              if (number < least || number > most) {
+                throw invalid(name, text, "use a number from " + least + " to " + most);
+              }
+              return (int) number;
+            });
+  }
+
+  private static RejectedException invalid(String name, String value, String advice) {
+    return refused("invalid value for " + name + ": " + Printable.cut(value, 40) + ": " + advice);
+  }
+
+  private static RejectedException refused(String message) {
+    return new RejectedException(Rejection.badParameter(message));
+  }
+
+  /** Whether the text begins the id or is in one of the names. */
+  boolean finds(String objectId, String... names) {
+    return text.isEmpty()
+        || objectId.startsWith(text)
+        || Stream.of(names).anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(text));
+  }
+
+  boolean finds(NodeHealth node) {
+    return finds(node.node().key(), node.name(), node.node().status().addr().orElse(""))
+        || node.labels().anyMatch(label -> finds("", label));
+  }
+
+  boolean admits(Health health) {
+    return states.contains(health);
+  }
+
+  boolean admitsStack(Optional<String> ofRow) {
+    return stack.isEmpty() || stack.equals(ofRow);
+  }
+}

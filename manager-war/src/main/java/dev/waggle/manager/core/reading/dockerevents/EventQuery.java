@@ -1,0 +1,124 @@
+package dev.waggle.manager.core.reading.dockerevents;
+
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What a client of {@code /events} asks for. As in Docker, unknown filters are ignored. */
+public record EventQuery(
+    Optional<Instant> since, Optional<Instant> until, Map<String, List<String>> filters) {
+  private static final Pattern SECONDS = Pattern.compile("([+-]?\\d{1,18})(?:\\.(\\d{1,18}))?");
+  private static final long FARTHEST_SECOND = 253_402_300_800L;
+
+  /** Go's zero time, which clients send for none. */
+  private static final Instant NO_TIME = Instant.parse("0001-01-01T00:00:00Z");
+
+  private static final Set<String> ONLY_OF_A_SWARM = Set.of("service", "node", "secret", "config");
+
+  /** Docker compares each with the id and the name, whatever the event's type is. */
+  private static final List<String> OBJECT_KEYS =
+      List.of(
+          "service",
+          "node",
+          "secret",
+          "config",
+          "network",
+          "container",
+          "volume",
+          "plugin",
+          "daemon");
+
+  public EventQuery {
+    filters = Map.copyOf(filters);
+  }
+
+  /**
+   * Reads the parameters; a time is {@code seconds[.fraction]} since 1970, or empty.
+   *
+   * @throws RejectedException in Docker's words
+   */
+  public static EventQuery parse(String since, String until, Map<String, List<String>> filters) {
+    Optional<Instant> from = time("since", since);
+    Optional<Instant> to = time("until", until);
+    if (from.isPresent() && to.isPresent() && from.get().isAfter(to.get())) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "`since` time (" + since + ") cannot be after `until` time (" + until + ")"));
+    }
+    return new EventQuery(from, to, filters);
+  }
+
+  private static Optional<Instant> time(String name, String text) {
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    Matcher form = SECONDS.matcher(text);
+    if (!form.matches()) {
+      throw new RejectedException(
+          Rejection.badParameter(
+              "invalid value for '"
+                  + name
+                  + "': strconv.ParseInt: parsing \""
+                  + text
+                  + "\": invalid syntax"));
+    }
+    long seconds =
+        Math.max(-FARTHEST_SECOND, Math.min(FARTHEST_SECOND, Long.parseLong(form.group(1))));
+    String fraction = (form.group(2) == null ? "" : form.group(2)) + "000000000";
+    return Optional.of(Instant.ofEpochSecond(seconds, Long.parseLong(fraction.substring(0, 9))))
+        .filter(time -> !time.equals(NO_TIME));
+  }
+
+  /** Whether it asks for events from before the request. */
+  public boolean replays() {
+    return since.isPresent() || until.isPresent();
+  }
+
+  /** Whether an event from before the request lies in the time that is asked for. */
+  public boolean covers(Instant time) {
+    return replays()
+        && since.filter(time::isBefore).isEmpty()
+        && until.filter(time::isAfter).isEmpty();
+  }
+
+  /** Whether an event of the host's engine can pass the filters. */
+  public boolean concernsEngine() {
+    return any("scope", "local"::equals) && any("type", type -> !ONLY_OF_A_SWARM.contains(type));
+  }
+
+  /** Whether it passes the filters. */
+  public boolean matches(SwarmEvent event) {
+    return any("scope", "swarm"::equals)
+        && any("type", event.type()::equals)
+        && any("event", event.action()::equals)
+        && any("image", event.id()::equals)
+        && matchesActor(event.id(), event.attributes());
+  }
+
+  /** Whether the object of an event passes the filters for objects and labels. */
+  public boolean matchesActor(String id, Map<String, String> attributes) {
+    String name = attributes.getOrDefault("name", "");
+    return OBJECT_KEYS.stream()
+            .allMatch(key -> any(key, start -> id.startsWith(start) || name.startsWith(start)))
+        && filters.getOrDefault("label", List.of()).stream()
+            .allMatch(label -> has(attributes, label));
+  }
+
+  private static boolean has(Map<String, String> attributes, String label) {
+    String[] pair = label.split("=", 2);
+    String value = attributes.get(pair[0]);
+    return value != null && (pair.length == 1 || pair[1].equals(value));
+  }
+
+  private boolean any(String key, Predicate<String> test) {
+    List<String> values = filters.getOrDefault(key, List.of());
+    return values.isEmpty() || values.stream().anyMatch(test);
+  }
+}

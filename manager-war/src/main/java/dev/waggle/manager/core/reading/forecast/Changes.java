@@ -1,0 +1,211 @@
+package dev.waggle.manager.core.reading.forecast;
+
+import dev.waggle.manager.core.deciders.text.SpecDifference;
+import dev.waggle.manager.core.reading.forecast.Plan.PlannedChange;
+import dev.waggle.manager.core.state.Change;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/** What the requests themselves write, before any decider: rows, versions and a title. */
+public final class Changes {
+  static final String CREATE = "create";
+  static final String UPDATE = "update";
+  static final String REMOVE = "remove";
+
+  private final UnaryOperator<String> apiName;
+  private final List<PlannedChange> rows = new ArrayList<>();
+  private final List<ObjectVersion> versions = new ArrayList<>();
+  private final List<String> titles = new ArrayList<>();
+  private final List<String> replaced = new ArrayList<>();
+  private final Set<String> removed = new HashSet<>();
+
+  /** An object as people know it. */
+  private record Subject(String type, String name, Object spec) {
+
+    static Optional<Subject> of(StoredObject object) {
+      if (object instanceof Service service) {
+        return Optional.of(new Subject("service", service.name(), service.spec()));
+      } else if (object instanceof Node node) {
+        return Optional.of(new Subject("node", node.displayName(), node.spec()));
+      } else if (object instanceof Secret secret) {
+        return Optional.of(new Subject("secret", secret.name(), secret.spec()));
+      } else if (object instanceof Config config) {
+        return Optional.of(new Subject("config", config.name(), config.spec()));
+      } else if (object instanceof Network network) {
+        return Optional.of(new Subject("network", network.name(), network.spec()));
+      }
+      return Optional.empty();
+    }
+  }
+
+  private Changes(UnaryOperator<String> apiName) {
+    this.apiName = apiName;
+  }
+
+  /** Of a what-if, which asks for nothing. */
+  public static Changes none() {
+    return new Changes(UnaryOperator.identity());
+  }
+
+  /**
+   * Those of a draft that only commands have written.
+   *
+   * @param apiName the API's name of a record component
+   */
+  public static Changes in(Draft draft, UnaryOperator<String> apiName) {
+    Changes changes = new Changes(apiName);
+    for (Change change : draft.toTransaction(0, 0).changes()) {
+      Optional<StoredObject> before = draft.base().find(change.ref());
+      Optional<StoredObject> after = draft.state().find(change.ref());
+      if (before.isPresent()) {
+        Subject.of(before.get()).ifPresent(old -> changes.changed(before.get(), old, after));
+      } else {
+        after.ifPresent(object -> changes.created(draft, object));
+      }
+    }
+    return changes;
+  }
+
+  private void created(Draft draft, StoredObject object) {
+    Optional<Subject> found = Subject.of(object);
+    if (found.isEmpty()) {
+      return;
+    }
+    Subject subject = found.get();
+    Optional<String> former = formerHolder(draft.base(), object).map(StoredObject::key);
+    if (former.isPresent()) {
+      replaced.add(subject.name());
+      updated(
+          former.get(),
+          subject,
+          new SpecDifference.Field("Data", Optional.empty(), Optional.empty()));
+    } else {
+      whole("", subject, CREATE, "created");
+      titles.add("Create " + subject.name());
+    }
+  }
+
+  /** The secret or config whose name a new one takes over. */
+  private static Optional<? extends StoredObject> formerHolder(
+      ClusterState before, StoredObject created) {
+    if (created instanceof Secret secret) {
+      return before.secretNamed(secret.name());
+    }
+    return created instanceof Config config ? before.configNamed(config.name()) : Optional.empty();
+  }
+
+  private void changed(StoredObject before, Subject old, Optional<StoredObject> after) {
+    versions.add(new ObjectVersion(old.type(), before.key(), old.name(), before.version().index()));
+    Optional<Subject> next = after.flatMap(Subject::of);
+    if (next.isEmpty()) {
+      // The former contents of a secret or config go with it, and have its name.
+      boolean isPayload = before instanceof Secret || before instanceof Config;
+      if (!isPayload || removed.add(old.type() + " " + old.name())) {
+        whole(before.key(), old, REMOVE, "removed");
+        titles.add("Remove " + old.name());
+      }
+      return;
+    }
+    List<SpecDifference.Field> fields = SpecDifference.of(old.spec(), next.get().spec(), apiName);
+    fields.forEach(field -> updated(before.key(), old, field));
+    if (!fields.isEmpty() || before instanceof Service) {
+      titles.add(verb(after.orElseThrow(), fields) + " " + old.name());
+    }
+  }
+
+  private static String verb(StoredObject after, List<SpecDifference.Field> fields) {
+    if (after instanceof Service service && service.isRollingBack()) {
+      return "Roll back";
+    }
+    String only = fields.size() == 1 ? fields.get(0).name() : "";
+    if (after instanceof Node node && only.equals(SpecDifference.AVAILABILITY)) {
+      return switch (node.spec().availabilityOrDefault()) {
+        case ACTIVE -> "Activate";
+        case PAUSE -> "Pause";
+        case DRAIN -> "Drain";
+      };
+    }
+    return switch (only) {
+      case SpecDifference.REPLICAS -> "Scale";
+      case SpecDifference.RESTART -> "Restart";
+      default -> "Update";
+    };
+  }
+
+  private void whole(String id, Subject subject, String action, String participle) {
+    rows.add(
+        new PlannedChange(
+            subject.type(),
+            id,
+            subject.name(),
+            action,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            subject.type() + " " + subject.name() + " is " + participle));
+  }
+
+  private void updated(String id, Subject subject, SpecDifference.Field field) {
+    rows.add(
+        new PlannedChange(
+            subject.type(),
+            id,
+            subject.name(),
+            UPDATE,
+            Optional.of(field.name()),
+            field.from(),
+            field.to(),
+            subject.name() + ": " + text(field)));
+  }
+
+  private static String text(SpecDifference.Field field) {
+    if (field.name().equals(SpecDifference.RESTART)) {
+      return "its tasks are restarted";
+    }
+    return field.from().isEmpty() && field.to().isEmpty()
+        ? field.name() + " changes"
+        : field.name() + " " + field.from().orElse("none") + " → " + field.to().orElse("none");
+  }
+
+  List<PlannedChange> rows() {
+    return List.copyOf(rows);
+  }
+
+  List<ObjectVersion> versions() {
+    return List.copyOf(versions);
+  }
+
+  boolean has(String action) {
+    return rows.stream().anyMatch(row -> row.action().equals(action));
+  }
+
+  /** Whether the title says all that is asked. */
+  boolean isOneThing() {
+    return replaced.size() == 1 || (replaced.isEmpty() && titles.size() == 1);
+  }
+
+  /** "Scale web"; the services that follow a replaced secret are part of replacing it. */
+  public String title() {
+    if (!replaced.isEmpty()) {
+      return "Replace " + Words.names(replaced);
+    }
+    return switch (titles.size()) {
+      case 0 -> "No change";
+      case 1 -> titles.get(0);
+      default -> titles.size() + " changes";
+    };
+  }
+}

@@ -1,0 +1,194 @@
+package dev.waggle.manager.core.reading.forecast;
+
+import dev.waggle.manager.core.deciders.schedule.FreeResources;
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.update.UpdateRules;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.Resources;
+import dev.waggle.model.spec.network.PublishMode;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Whether a played future is the only one. The deciders have no randomness, but three things reach
+ * them from outside: when agents report, the ids of new objects, and the leader's memory of failed
+ * tasks. This class watches the scheduler's decisions and says whether one of these could have
+ * changed them. In doubt it says yes.
+ */
+final class DeterminismCheck {
+  private final ClusterState first;
+  private final long beginMillis;
+  private final Predicate<ServiceId> hasFailedLately;
+
+  /** Services of which a task was bound or refused, as they were at that time. */
+  private final Map<ServiceId, Service> scheduled = new HashMap<>();
+
+  private final Set<Resources> reservations = new HashSet<>();
+
+  /** Whether a node was left full, for each round; costly, so asked only if the order matters. */
+  private final List<BooleanSupplier> fullNodes = new ArrayList<>();
+
+  private int lostNodes;
+  private boolean hasNewNode;
+  private boolean hasChoice;
+  private boolean hasLateDecision;
+  private boolean hasLateOutsideUpdate;
+  private boolean hasWaited;
+  private boolean hasWaitedUnowed;
+  private boolean hasRemoval;
+  private boolean hasFullNode;
+  private boolean holdsRoom;
+  private boolean othersFreeRoom;
+
+  DeterminismCheck(ClusterState first, long beginMillis, Predicate<ServiceId> hasFailedLately) {
+    this.hasFailedLately = hasFailedLately;
+    this.first = first;
+    this.beginMillis = beginMillis;
+  }
+
+  void saw(Applied entry, Predicate<ServiceId> inPlay, long nowMillis) {
+    ClusterState state = entry.state();
+    Set<NodeId> filled = new HashSet<>();
+    for (ClusterEvent event : entry.events()) {
+      StoredObject after = event.after().orElse(null);
+      if (after instanceof Node node) {
+        hasNewNode |= event.before().isEmpty();
+        lostNodes += NodeStanding.isLost(state, node.id()) ? 1 : 0;
+      } else if (after instanceof Task task && task.serviceId().filter(inPlay).isPresent()) {
+        hasRemoval |= task.desiredState() == TaskState.REMOVE && IdealAgents.isStopping(task);
+        holdsRoom |= holdsRoom(state, task);
+        boolean wasUnbound =
+            !(event.before().orElse(null) instanceof Task old) || ServiceTrace.waits(old);
+        // A held task waits for a dependency, not for room.
+        if (wasUnbound && DesiredState.isWanted(task) && !Scheduler.isHeld(task)) {
+          decided(state, task, nowMillis > beginMillis);
+          task.nodeId().ifPresent(filled::add);
+        }
+      } else if (after instanceof Task other) {
+        othersFreeRoom |= other.state().isTerminal() && holdsRoom(state, other);
+      }
+    }
+    fullNodes.add(() -> filled.stream().anyMatch(node -> isFull(state, node)));
+  }
+
+  private void decided(ClusterState state, Task task, boolean isLate) {
+    Optional<Service> service = task.serviceId().flatMap(state.services()::get);
+    if (service.isEmpty()) {
+      return;
+    }
+    scheduled.put(service.get().id(), service.get());
+    reservations.add(service.get().spec().taskTemplateOrEmpty().reservations());
+    Task.Bookkeeping kept = task.bookkeeping();
+    if (ServiceTrace.waits(task)) {
+      hasWaited = true;
+      hasWaitedUnowed |= kept.trial().isEmpty() || kept.awaits().isEmpty();
+    } else {
+      hasChoice |= !Place.isOnNodes(service.get());
+      hasLateDecision |= isLate;
+      hasLateOutsideUpdate |= isLate && kept.trial().isEmpty();
+    }
+  }
+
+  /** Whether others may have to wait for its end: it reserves something, or a port of its node. */
+  private static boolean holdsRoom(ClusterState state, Task task) {
+    return state
+        .specOf(task)
+        .filter(
+            spec ->
+                !FreeResources.of(Resources.NONE).has(spec.taskTemplate().reservations())
+                    || spec.endpoint().stream()
+                        .flatMap(endpoint -> endpoint.portsOrEmpty().stream())
+                        .anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST))
+        .isPresent();
+  }
+
+  /** Whether it could not take one more task of each service that is being scheduled. */
+  private boolean isFull(ClusterState state, NodeId id) {
+    Optional<Node> node = state.nodes().get(id);
+    if (!holdsRoom || node.isEmpty()) {
+      return false;
+    }
+    FreeResources free = FreeResources.of(node.get().description().resources());
+    for (Task task : state.tasksOn(id)) {
+      if (!task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal()) {
+        state
+            .specOf(task)
+            .ifPresent(
+                spec ->
+                    free.take(
+                        spec.taskTemplate().reservations(),
+                        task.genericResources().orElse(List.of())));
+      }
+    }
+    return !reservations.stream().allMatch(free::has);
+  }
+
+  /** Whether as many tasks start, stop and wait in every future. */
+  boolean leaveCountsAlone() {
+    return isOrderFixed() || !isTight();
+  }
+
+  /** Whether they also do so on the same nodes. */
+  boolean leaveNodesAlone() {
+    return hasChoice ? isOrderFixed() : leaveCountsAlone();
+  }
+
+  private boolean isTight() {
+    if (hasWaited && (holdsRoom || hasChoice)) {
+      return true;
+    }
+    hasFullNode = hasFullNode || fullNodes.stream().anyMatch(BooleanSupplier::getAsBoolean);
+    fullNodes.clear();
+    return hasFullNode;
+  }
+
+  private boolean isOrderFixed() {
+    return !dependsOnIds()
+        && !(othersFreeRoom && holdsRoom)
+        && lostNodes <= 1 // the leader finds each lost node at its own time
+        && scheduled.keySet().stream().noneMatch(hasFailedLately)
+        && (!hasLateDecision || isOneAfterTheOther());
+  }
+
+  /** Ids break ties: between nodes, between services, and between tasks made for one node. */
+  private boolean dependsOnIds() {
+    boolean hasNewService =
+        scheduled.keySet().stream().anyMatch(id -> !first.services().contains(id));
+    long onNodes = scheduled.values().stream().filter(Place::isOnNodes).count();
+    return (hasNewNode && hasChoice)
+        || (hasNewService && scheduled.size() > 1)
+        || (onNodes > 1 && isTight());
+  }
+
+  /**
+   * Whether all that is bound after the first report belongs to one update of one task at a time,
+   * and no task that is stopping meanwhile can be in its way.
+   */
+  private boolean isOneAfterTheOther() {
+    if (scheduled.size() != 1 || hasLateOutsideUpdate) {
+      return false;
+    }
+    UpdateRules rules = UpdateRules.of(scheduled.values().iterator().next());
+    return rules.parallelism() == 1
+        && (!holdsRoom || !(rules.isStartFirst() || hasRemoval || hasWaitedUnowed));
+  }
+}

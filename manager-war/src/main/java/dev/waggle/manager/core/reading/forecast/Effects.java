@@ -1,0 +1,255 @@
+package dev.waggle.manager.core.reading.forecast;
+
+import dev.waggle.manager.core.reading.forecast.Moves.Move;
+import dev.waggle.manager.core.reading.forecast.Plan.PlannedChange;
+import dev.waggle.manager.core.reading.forecast.Plan.PlannedNode;
+import dev.waggle.manager.core.reading.forecast.Plan.PlannedService;
+import dev.waggle.manager.core.reading.forecast.Plan.PlannedWait;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a request causes, in numbers: the future with it, less the future without it. */
+public final class Effects {
+  private static final int NAMED_TASKS = 5;
+
+  private final ForecastTrace asked;
+  private final ForecastTrace anyway;
+  private final List<ServiceEffect> services;
+
+  /**
+   * The difference of two futures.
+   *
+   * @param anyway the same services without the request
+   */
+  public Effects(ForecastTrace asked, ForecastTrace anyway) {
+    this.asked = asked;
+    this.anyway = anyway;
+    Map<ServiceId, List<Task>> waiting = asked.waiting();
+    Map<ServiceId, List<Task>> waitingAnyway = anyway.waiting();
+    this.services =
+        asked.services().stream()
+            .map(
+                trace ->
+                    ServiceEffect.of(
+                        trace,
+                        asked,
+                        anyway,
+                        waiting.getOrDefault(trace.service().id(), List.of()),
+                        waitingAnyway.getOrDefault(trace.service().id(), List.of())))
+            .filter(effect -> effect.touchesTasks() || asked.names(effect.service().id()))
+            .sorted(
+                Comparator.comparingInt((ServiceEffect effect) -> -effect.waiting().size())
+                    .thenComparingInt(effect -> -effect.lost(asked.last()))
+                    .thenComparingInt(effect -> effect.trace().fewest())
+                    .thenComparing(effect -> effect.service().name()))
+            .toList();
+  }
+
+  /**
+   * The plan.
+   *
+   * @param managers present for a what-if, which nobody carries out
+   * @param answers whether the node's agent answers the leader
+   */
+  public Plan plan(
+      Instant at,
+      String title,
+      Changes changes,
+      Optional<ManagersLeft> managers,
+      Predicate<NodeId> answers) {
+    ClusterState first = asked.first();
+    List<PlannedChange> rows = changes.rows();
+    List<PlannedService> serviceRows = services.stream().map(effect -> effect.row(first)).toList();
+    List<PlannedNode> nodes = nodes();
+    boolean empty = rows.isEmpty() && services.stream().noneMatch(ServiceEffect::touchesTasks);
+    Summary summary = new Summary(this, changes, managers);
+    return new Plan(
+        first.appliedIndex(),
+        at,
+        title,
+        summary.sentences(),
+        empty || managers.isPresent() ? "" : summary.action(),
+        changes.has(Changes.REMOVE) || services.stream().anyMatch(s -> s.lost(asked.last()) > 0),
+        empty,
+        cut(rows),
+        rows.size(),
+        start(),
+        stop(),
+        cut(serviceRows),
+        serviceRows.size(),
+        cut(nodes),
+        nodes.size(),
+        cut(services.stream().flatMap(this::waits).toList()),
+        waiting(),
+        isExact(),
+        isExact() && asked.determinism().leaveNodesAlone(),
+        fewest(),
+        takes(),
+        ending() == ForecastTrace.Ending.SETTLED,
+        Warnings.of(this, answers),
+        managers,
+        changes.versions());
+  }
+
+  private static <T> List<T> cut(List<T> rows) {
+    return rows.subList(0, Math.min(rows.size(), Plan.MOST_ROWS));
+  }
+
+  private List<PlannedNode> nodes() {
+    Map<NodeId, Long> before = count(effect -> effect.trace().ranAtFirst().stream());
+    Map<NodeId, Long> after = count(effect -> effect.trace().running().stream());
+    Map<NodeId, Long> start = count(effect -> effect.starts().map(Move::node));
+    Map<NodeId, Long> stop = count(effect -> effect.stops().map(Move::node));
+    ClusterState first = asked.first();
+    return Stream.of(asked.namedNodes(), start.keySet(), stop.keySet())
+        .flatMap(Set::stream)
+        .distinct()
+        .map(
+            id -> {
+              int ran = before.getOrDefault(id, 0L).intValue();
+              int others = asked.namedNodes().contains(id) ? runningAtFirst(id) - ran : 0;
+              return new PlannedNode(
+                  first.nodes().contains(id) ? id.value() : "",
+                  nameOf(id),
+                  others + ran,
+                  others + after.getOrDefault(id, 0L).intValue(),
+                  start.getOrDefault(id, 0L).intValue(),
+                  stop.getOrDefault(id, 0L).intValue(),
+                  fateOf(id));
+            })
+        // Those that the question names must survive the cut.
+        .sorted(
+            Comparator.comparing((PlannedNode row) -> !isNamed(row))
+                .thenComparing(PlannedNode::name))
+        .toList();
+  }
+
+  private boolean isNamed(PlannedNode row) {
+    return row.id().isEmpty() || asked.namedNodes().contains(new NodeId(row.id()));
+  }
+
+  private Map<NodeId, Long> count(Function<ServiceEffect, Stream<NodeId>> nodes) {
+    return services.stream()
+        .flatMap(nodes)
+        .collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
+  }
+
+  private int runningAtFirst(NodeId node) {
+    ClusterState first = asked.first();
+    return (int) first.tasksOn(node).stream().filter(t -> ServiceTrace.runs(first, t)).count();
+  }
+
+  private String fateOf(NodeId node) {
+    if (!asked.first().nodes().contains(node)) {
+      return "added";
+    }
+    return NodeStanding.isLost(asked.last(), node) ? "lost" : "stays";
+  }
+
+  String nameOf(NodeId id) {
+    return asked
+        .first()
+        .nodes()
+        .get(id)
+        .or(() -> asked.last().nodes().get(id))
+        .map(Node::displayName)
+        .orElse(id.value());
+  }
+
+  private Stream<PlannedWait> waits(ServiceEffect effect) {
+    Service service = effect.service();
+    Map<String, List<Task>> byReason =
+        effect.waiting().stream()
+            .collect(
+                Collectors.groupingBy(
+                    task -> task.status().err().orElse("the scheduler has not placed it yet"),
+                    TreeMap::new,
+                    Collectors.toList()));
+    return byReason.entrySet().stream()
+        .map(
+            group ->
+                new PlannedWait(
+                    service.name(),
+                    group.getValue().size(),
+                    group.getValue().stream()
+                        .limit(NAMED_TASKS)
+                        .map(task -> task.nodeId().map(this::nameOf).orElse("" + task.slot()))
+                        .map(place -> service.name() + "." + place)
+                        .toList(),
+                    group.getKey(),
+                    "%s of %s would be pending: %s."
+                        .formatted(
+                            Words.count(group.getValue().size(), "task"),
+                            service.name(),
+                            group.getKey())));
+  }
+
+  ForecastTrace asked() {
+    return asked;
+  }
+
+  List<ServiceEffect> services() {
+    return services;
+  }
+
+  int start() {
+    return (int) services.stream().flatMap(ServiceEffect::starts).count();
+  }
+
+  int stop() {
+    return (int) services.stream().flatMap(ServiceEffect::stops).count();
+  }
+
+  int waiting() {
+    return services.stream().mapToInt(effect -> effect.waiting().size()).sum();
+  }
+
+  /** Each service may have its worst moment when the others have theirs. */
+  int fewest() {
+    return services.stream().mapToInt(effect -> effect.trace().fewest()).sum();
+  }
+
+  Duration takes() {
+    long last =
+        services.stream()
+            .flatMap(effect -> Stream.concat(effect.starts(), effect.stops()))
+            .mapToLong(Move::doneMillis)
+            .max()
+            .orElse(asked.beginMillis());
+    return Duration.ofMillis(Math.min(last - asked.beginMillis(), ForecastTrace.HORIZON_MILLIS));
+  }
+
+  /** The worse of both futures': a future without the request that is cut short hides less. */
+  ForecastTrace.Ending ending() {
+    return Collections.max(List.of(asked.ending(), anyway.ending()));
+  }
+
+  boolean isBusy() {
+    return anyway.services().stream().anyMatch(trace -> !trace.moves().isEmpty());
+  }
+
+  private boolean isExact() {
+    return ending() == ForecastTrace.Ending.SETTLED
+        && !isBusy()
+        && asked.determinism().leaveCountsAlone();
+  }
+}

@@ -1,0 +1,113 @@
+package dev.waggle.manager.core.reading.forecast;
+
+import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.task.TaskStatus;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The agents of a forecast: every task starts and stops in a fixed time and never fails, and the
+ * task of a job completes. Times are cluster time in milliseconds.
+ */
+public final class IdealAgents {
+  static final long START_MILLIS = 2_000;
+  static final long STOP_MILLIS = 1_000;
+  static final long JOB_MILLIS = 2_000;
+
+  private final Predicate<NodeId> answers;
+  private final TreeMap<Long, List<Step>> steps = new TreeMap<>();
+  private final Set<Step> begun = new HashSet<>();
+
+  private record Step(TaskId task, TaskState to) {}
+
+  /**
+   * Agents that have nothing to do yet.
+   *
+   * @param answers whether the node's agent does anything, unless the node is Down
+   */
+  public IdealAgents(Predicate<NodeId> answers) {
+    this.answers = answers;
+  }
+
+  /** Whether the task was told to stop, and its node has yet to say that it has. */
+  public static boolean isStopping(Task task) {
+    return !DesiredState.isWanted(task)
+        && !task.state().isBefore(TaskState.ASSIGNED)
+        && (!task.state().isTerminal() || RestartRule.isEndAwaited(task));
+  }
+
+  /** Begins the task's next step, if it has one that was not begun before. */
+  public void assigned(ClusterState state, Task task, long nowMillis) {
+    Optional<Step> step = next(task).filter(any -> isServed(state, task)).filter(begun::add);
+    if (step.isPresent()) {
+      long takes =
+          switch (step.get().to()) {
+            case RUNNING -> START_MILLIS;
+            case COMPLETE -> JOB_MILLIS;
+            default -> STOP_MILLIS;
+          };
+      steps.computeIfAbsent(nowMillis + takes, at -> new ArrayList<>()).add(step.get());
+    }
+  }
+
+  private boolean isServed(ClusterState state, Task task) {
+    return task.nodeId().filter(answers).filter(n -> !NodeStanding.isLost(state, n)).isPresent();
+  }
+
+  private static Optional<Step> next(Task task) {
+    if (isStopping(task)) {
+      return Optional.of(new Step(task.id(), TaskState.SHUTDOWN));
+    }
+    if (task.desiredState() != DesiredState.of(task)
+        || task.state().isBefore(TaskState.ASSIGNED)
+        || !task.state().isBefore(task.desiredState())) {
+      return Optional.empty();
+    }
+    boolean runs = task.state() == TaskState.RUNNING;
+    return Optional.of(new Step(task.id(), runs ? TaskState.COMPLETE : TaskState.RUNNING));
+  }
+
+  /** When the next step ends; {@link Long#MAX_VALUE} if none is under way. */
+  public long nextMillis() {
+    return steps.isEmpty() ? Long.MAX_VALUE : steps.firstKey();
+  }
+
+  /** Writes the statuses of the steps that have ended, unless they were called off. */
+  public void report(Draft draft, DecisionContext context) {
+    SortedMap<Long, List<Step>> ended = steps.headMap(context.clusterMillis(), true);
+    List<Task> reported = new ArrayList<>();
+    for (Step step : ended.values().stream().flatMap(List::stream).toList()) {
+      draft
+          .state()
+          .tasks()
+          .get(step.task())
+          .filter(task -> next(task).equals(Optional.of(step)) && isServed(draft.state(), task))
+          .ifPresent(task -> reported.add(after(step, task, context)));
+    }
+    ended.clear();
+    draft.putTasks(reported);
+  }
+
+  private static Task after(Step step, Task task, DecisionContext context) {
+    return task.state().isTerminal()
+        ? RestartRule.ended(task, context.clusterMillis())
+        : Stamps.observed(
+            task, TaskStatus.of(context.wallClock(), step.to(), step.to().apiName()), context);
+  }
+}

@@ -1,0 +1,4 @@
+package dev.waggle.manager.core.reading.forecast;
+
+/** The version of an object on which a plan rests. */
+public record ObjectVersion(String type, String id, String name, long version) {}

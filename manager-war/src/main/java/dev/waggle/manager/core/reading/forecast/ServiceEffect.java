@@ -1,0 +1,112 @@
+package dev.waggle.manager.core.reading.forecast;
+
+import dev.waggle.manager.core.reading.forecast.Moves.Move;
+import dev.waggle.manager.core.reading.forecast.Plan.PlannedService;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * What a request causes in one service: its future, less each place that fares the same without the
+ * request.
+ *
+ * @param moves of the places that fare otherwise
+ * @param waiting tasks without a node, in places that would not wait otherwise
+ * @param waitingAnyway how many others wait
+ * @param isBusy whether tasks of it start or stop also without the request
+ */
+record ServiceEffect(
+    ServiceTrace trace, List<Moves> moves, List<Task> waiting, int waitingAnyway, boolean isBusy) {
+
+  /**
+   * The difference of two futures.
+   *
+   * @param anyway the future without the request
+   * @param waiting the service's tasks that wait in the end
+   * @param waitingAnyway those that do without the request
+   */
+  static ServiceEffect of(
+      ServiceTrace trace,
+      ForecastTrace asked,
+      ForecastTrace anyway,
+      List<Task> waiting,
+      List<Task> waitingAnyway) {
+    Optional<ServiceTrace> other = anyway.of(trace.service().id());
+    Map<Place, Moves> otherMoves = other.map(ServiceTrace::moves).orElse(Map.of());
+    List<Moves> moves = new ArrayList<>();
+    trace
+        .moves()
+        .forEach(
+            (place, own) -> {
+              // Whoever empties a node is told of all its tasks, also of those that an update
+              // would have replaced later.
+              boolean isVacated =
+                  own.stops().stream()
+                      .map(Move::node)
+                      .filter(asked.namedNodes()::contains)
+                      .anyMatch(node -> NodeStanding.losesTasks(asked.last(), node));
+              if (isVacated || !own.areLike(otherMoves.getOrDefault(place, Moves.none()))) {
+                moves.add(own);
+              }
+            });
+    SortedMap<Place, List<Task>> places = Place.group(trace.service(), waiting);
+    waitingAnyway.forEach(task -> places.remove(Place.of(trace.service(), task)));
+    List<Task> caused = places.values().stream().flatMap(List::stream).toList();
+    return new ServiceEffect(
+        trace, moves, caused, waiting.size() - caused.size(), !otherMoves.isEmpty());
+  }
+
+  Service service() {
+    return trace.service();
+  }
+
+  Stream<Move> starts() {
+    return moves.stream().flatMap(place -> place.starts().stream());
+  }
+
+  Stream<Move> stops() {
+    return moves.stream().flatMap(place -> place.stops().stream());
+  }
+
+  boolean touchesTasks() {
+    return !waiting.isEmpty() || starts().findAny().isPresent() || stops().findAny().isPresent();
+  }
+
+  int before() {
+    return trace.ranAtFirst().size();
+  }
+
+  int after() {
+    return trace.running().size();
+  }
+
+  /** How many tasks that ran, and that the service still wants, do not run in the end. */
+  int lost(ClusterState last) {
+    if (!last.services().contains(service().id()) || service().spec().isJob()) {
+      return 0;
+    }
+    long wanted =
+        service().spec().isReplicated() ? service().spec().replicas() : after() + waiting.size();
+    return (int) Math.max(0, Math.min(before(), wanted) - after());
+  }
+
+  PlannedService row(ClusterState first) {
+    return new PlannedService(
+        first.services().contains(service().id()) ? service().id().value() : "",
+        service().name(),
+        before(),
+        after(),
+        (int) starts().count(),
+        (int) stops().count(),
+        waiting.size(),
+        trace.fewest());
+  }
+}

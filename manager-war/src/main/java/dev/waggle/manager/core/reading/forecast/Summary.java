@@ -1,0 +1,151 @@
+package dev.waggle.manager.core.reading.forecast;
+
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The sentences with which a plan begins, and the label of its button. */
+final class Summary {
+  private final Effects effects;
+  private final Changes changes;
+  private final Optional<ManagersLeft> managers;
+  private final int start;
+  private final int stop;
+  private final int replaced;
+
+  /** Whether tasks are replaced because their nodes change, and no service does. */
+  private final boolean isMove;
+
+  Summary(Effects effects, Changes changes, Optional<ManagersLeft> managers) {
+    this.effects = effects;
+    this.changes = changes;
+    this.managers = managers;
+    start = effects.start();
+    stop = effects.stop();
+    replaced =
+        effects.services().stream()
+            .flatMap(effect -> effect.moves().stream())
+            .mapToInt(place -> Math.min(place.starts().size(), place.stops().size()))
+            .sum();
+    isMove = effects.services().stream().noneMatch(e -> effects.asked().names(e.service().id()));
+  }
+
+  List<String> sentences() {
+    List<String> sentences = new ArrayList<>();
+    if (managers.filter(left -> !left.quorum()).isPresent()) {
+      sentences.add("Without a quorum no task is rescheduled, and nothing can be changed.");
+      sentences.add(
+          Words.count(stop, "task", "stops", "stop") + ". Tasks on other nodes keep running.");
+      return sentences;
+    }
+    tasks(sentences);
+    if (start > 0) {
+      sentences.add(time());
+    }
+    if (replaced > 0 && effects.fewest() > 0) {
+      int before = effects.services().stream().mapToInt(ServiceEffect::before).sum();
+      sentences.add(
+          "Never fewer than %s of %s %s."
+              .formatted(effects.fewest(), before, Words.form(effects.fewest(), "runs", "run")));
+    }
+    return sentences;
+  }
+
+  private void tasks(List<String> sentences) {
+    if (replaced > 0) {
+      sentences.add(
+          isMove
+              ? Words.count(replaced, "task", "moves to another node.", "move to other nodes.")
+              : Words.count(replaced, "task", "is", "are") + " replaced" + pace() + ".");
+    }
+    String more = replaced > 0 ? "more task" : "task";
+    if (start > replaced) {
+      sentences.add(Words.count(start - replaced, more, "starts.", "start."));
+    }
+    if (stop > replaced) {
+      sentences.add(Words.count(stop - replaced, more, "stops.", "stop."));
+    }
+    if (start == 0 && stop == 0 && effects.ending() == ForecastTrace.Ending.OUT_OF_BUDGET) {
+      sentences.add("There was no time to find out which tasks start or stop.");
+    } else if (start == 0 && stop == 0) {
+      boolean isNothing = managers.isEmpty() && changes.rows().isEmpty() && effects.waiting() == 0;
+      sentences.add(isNothing ? "Nothing changes." : "No task starts or stops.");
+    }
+    if (effects.waiting() > 0) {
+      boolean held =
+          effects.services().stream()
+              .flatMap(effect -> effect.waiting().stream())
+              .anyMatch(Scheduler::isHeld);
+      sentences.add(
+          Words.count(effects.waiting(), "task")
+              + (held ? " would be pending." : " would be pending, without a node."));
+    }
+    long still = stillWaiting();
+    if (still > 0) {
+      sentences.add(
+          Words.count(still, "task", "that is", "that are") + " pending now would stay so.");
+    }
+  }
+
+  /** Whoever adds nodes asks for the sake of all tasks that wait. */
+  private long stillWaiting() {
+    ForecastTrace asked = effects.asked();
+    boolean addsNodes = asked.last().nodes().size() > asked.first().nodes().size();
+    return addsNodes
+        ? asked.last().unassignedTasks().stream().filter(ServiceTrace::waits).count()
+            - effects.waiting()
+        : effects.services().stream().mapToLong(ServiceEffect::waitingAnyway).sum();
+  }
+
+  private String pace() {
+    List<ServiceEffect> rolling =
+        effects.services().stream()
+            .filter(effect -> effect.moves().stream().anyMatch(Moves::isReplacement))
+            .toList();
+    if (replaced == 1 || rolling.size() != 1 || rolling.get(0).service().spec().isJob()) {
+      return "";
+    }
+    long atOnce = rolling.get(0).trace().atOnce();
+    if (atOnce >= replaced) {
+      return ", all at once";
+    }
+    return ", " + (atOnce == 1 ? "one" : atOnce) + " at a time";
+  }
+
+  private String time() {
+    boolean hasJob =
+        effects.services().stream()
+            .anyMatch(e -> e.service().spec().isJob() && e.starts().findAny().isPresent());
+    boolean hasLoss =
+        managers.isPresent()
+            && effects.asked().namedNodes().stream()
+                .anyMatch(node -> NodeStanding.isLost(effects.asked().last(), node));
+    return "%s about %s if each task starts in %s s%s."
+        .formatted(
+            hasLoss ? "Once the leader has noticed the loss, it takes" : "It takes",
+            Words.roughly(effects.takes()),
+            IdealAgents.START_MILLIS / 1_000,
+            hasJob ? " and a job's task is done in " + IdealAgents.JOB_MILLIS / 1_000 + " s" : "");
+  }
+
+  /** What the button does, in tasks where one verb says it all. */
+  String action() {
+    String asked = changes.isOneThing() ? changes.title() : "Apply " + changes.title();
+    if (changes.has(Changes.REMOVE)
+        || changes.has(Changes.CREATE)
+        || effects.waiting() > 0
+        || effects.ending() == ForecastTrace.Ending.OUT_OF_BUDGET) {
+      return asked;
+    }
+    if (replaced > 0) {
+      return start == stop ? (isMove ? "Move " : "Replace ") + Words.count(start, "task") : asked;
+    }
+    if (isMove || (start > 0) == (stop > 0)) {
+      return asked;
+    }
+    return (start > 0 ? "Start " : "Stop ") + Words.count(start + stop, "task");
+  }
+}

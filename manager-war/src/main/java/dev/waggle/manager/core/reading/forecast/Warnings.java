@@ -1,0 +1,145 @@
+package dev.waggle.manager.core.reading.forecast;
+
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.reading.forecast.Moves.Move;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.model.spec.volume.MountType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What somebody should know before carrying a plan out, and how far its numbers hold. */
+final class Warnings {
+  private static final int MOST = 20;
+
+  private Warnings() {}
+
+  /**
+   * Those of the whole plan first, then those of each service, the worst off first.
+   *
+   * @param answers whether the node's agent answers the leader
+   */
+  static List<String> of(Effects effects, Predicate<NodeId> answers) {
+    List<String> all = new ArrayList<>();
+    limits(effects).ifPresent(all::add);
+    silentNodes(effects, answers).ifPresent(all::add);
+    VolumePins pins = VolumePins.of(effects.asked().last());
+    effects.services().forEach(effect -> ofService(effects, pins, effect, all));
+    if (all.size() <= MOST) {
+      return all;
+    }
+    List<String> first = new ArrayList<>(all.subList(0, MOST - 1));
+    first.add("There are " + (all.size() - first.size()) + " more warnings.");
+    return first;
+  }
+
+  private static Optional<String> limits(Effects effects) {
+    return switch (effects.ending()) {
+      case REPEATING ->
+          Optional.of(
+              "The update is too long to play through. Its first steps succeed, and the plan"
+                  + " assumes that the others go the same way.");
+      case OUT_OF_BUDGET ->
+          Optional.of(
+              "The plan is incomplete: there was time for the first steps only. More tasks may"
+                  + " start, stop or be pending than it says.");
+      case SETTLED ->
+          effects.asked().determinism().leaveCountsAlone()
+              ? Optional.empty()
+              : Optional.of(
+                  "Room is scarce. How many tasks find a node may depend on the order in which"
+                      + " they start and stop.");
+    };
+  }
+
+  private static Optional<String> silentNodes(Effects effects, Predicate<NodeId> answers) {
+    List<String> names =
+        effects.services().stream()
+            .flatMap(ServiceEffect::stops)
+            .map(Move::node)
+            .distinct()
+            .filter(node -> !answers.test(node))
+            .filter(node -> !NodeStanding.isLost(effects.asked().last(), node))
+            .map(effects::nameOf)
+            .sorted()
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The leader gets no answer from "
+                + Words.names(names)
+                + ". Tasks there may keep running after they were told to stop.");
+  }
+
+  private static void ofService(
+      Effects effects, VolumePins pins, ServiceEffect effect, List<String> all) {
+    ClusterState last = effects.asked().last();
+    Service service = effect.service();
+    String name = service.name();
+    if (!last.services().contains(service.id())) {
+      return;
+    }
+    boolean stops = effect.stops().findAny().isPresent();
+    int lost = effect.lost(last);
+    if (stops && effect.before() > 0 && !service.spec().isJob()) {
+      if (effect.after() == 0) {
+        all.add("No task of " + name + " runs afterwards.");
+      } else if (lost > 0) {
+        all.add(
+            "Only %s of %s afterwards, instead of %s."
+                .formatted(
+                    Words.count(effect.after(), "task"),
+                    name + Words.form(effect.after(), " runs", " run"),
+                    effect.after() + lost));
+      } else if (effect.trace().fewest() == 0) {
+        all.add("No task of " + name + " runs for a while.");
+      }
+    }
+    if (effects.ending() == ForecastTrace.Ending.SETTLED
+        && effects.asked().names(service.id())
+        && last.updatingServices().contains(service.id())) {
+      all.add(
+          "The update of "
+              + name
+              + service
+                  .updateStatus()
+                  .filter(any -> service.hold().isPresent())
+                  .map(status -> " would not begin: it " + status.message() + ".")
+                  .orElse(" would not finish while its new tasks are pending."));
+    }
+    if (stops) {
+      new DataAdvice(last, pins, service)
+          .trouble()
+          .ifPresent(text -> all.add("Service " + name + ": " + text + "."));
+    }
+    if (hasLocalData(last, service) && effect.moves().stream().anyMatch(Moves::changeNode)) {
+      all.add(
+          "Tasks of "
+              + name
+              + " change node. Data in their local volumes and bind mounts stays behind.");
+    }
+    if (effect.isBusy()) {
+      all.add(
+          "Tasks of "
+              + name
+              + " are starting or stopping already. The plan counts only what it adds to that.");
+    }
+  }
+
+  private static boolean hasLocalData(ClusterState state, Service service) {
+    return service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
+            .filter(mount -> !mount.readOnly().orElse(false))
+            .anyMatch(
+                mount ->
+                    LocalVolumes.isLocal(mount) || mount.kind().equals(Optional.of(MountType.BIND)))
+        || state.tasksOf(service.id()).stream()
+            .anyMatch(task -> !task.anonymousVolumes().isEmpty());
+  }
+}

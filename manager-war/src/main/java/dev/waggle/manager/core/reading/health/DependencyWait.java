@@ -1,0 +1,69 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.reading.history.PolicyRow;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.Label;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What start order makes a service wait for. It is read from the status of the service or its
+ * tasks, since a state of the past has nothing else.
+ *
+ * @param text "waits for db: 0 of 1 tasks run"
+ * @param remedy what a person must do, if the dependency will not get ready by itself
+ */
+record DependencyWait(String text, Optional<String> remedy) {
+  static Optional<DependencyWait> of(ClusterState state, Service service, List<Task> tasks) {
+    return service
+        .updateStatus()
+        .map(UpdateStatus::message)
+        .filter(PolicyRow::isWait)
+        .or(
+            () ->
+                tasks.stream()
+                    .filter(task -> Scheduler.isHeld(task) && DesiredState.isWanted(task))
+                    .findFirst()
+                    .flatMap(task -> task.status().err())
+                    .filter(PolicyRow::isWait))
+        .map(
+            text ->
+                new DependencyWait(
+                    TaskErrors.withoutTemplates(text), remedy(state, service, text)));
+  }
+
+  private static Optional<String> remedy(ClusterState state, Service service, String text) {
+    String name = text.substring(PolicyRow.WAITS.length()).split(":", 2)[0];
+    if (text.endsWith(": no service " + name)) {
+      return Optional.of(
+          "Create " + name + ", or correct the label " + Label.DEPENDS_ON.key() + ".");
+    }
+    // The status of a job with a schedule does not tell of its dependencies.
+    return state
+        .serviceNamed(name)
+        .filter(
+            other ->
+                UpdateFailure.hasPaused(service.cron().isPresent() ? other : service)
+                    || wantsNoTask(state, other))
+        .map(
+            other ->
+                "Get %s to %s: then %s goes on by itself."
+                    .formatted(name, other.spec().isJob() ? "complete" : "run", service.name()));
+  }
+
+  private static boolean wantsNoTask(ClusterState state, Service service) {
+    return !service.spec().isJob()
+        && state.tasksOf(service.id()).stream().noneMatch(DesiredState::isWanted);
+  }
+
+  boolean isBlocked() {
+    return remedy.isPresent();
+  }
+}

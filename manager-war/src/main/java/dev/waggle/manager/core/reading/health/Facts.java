@@ -1,0 +1,38 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.model.id.NodeId;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What views tell that is not in the state.
+ *
+ * @param managers empty for a state of the past
+ * @param shown how the leader shows nodes, where that differs from what is written
+ */
+public record Facts(Optional<Managers> managers, Map<NodeId, ShownStatus> shown, Authors authors) {
+  /** The state alone. */
+  public static final Facts NONE = new Facts(Optional.empty(), Map.of(), Authors.NONE);
+
+  /**
+   * The managers as one of them sees them.
+   *
+   * @param since when this manager last lost a leader, or started
+   * @param answering those of the voters that it reaches, itself included
+   * @param advice what to do if there is no leader, in sentences
+   */
+  public record Managers(
+      NodeId self,
+      Optional<NodeId> leader,
+      Instant since,
+      Set<NodeId> voters,
+      Set<NodeId> answering,
+      String advice) {
+    int quorum() {
+      return voters.size() / 2 + 1;
+    }
+  }
+}

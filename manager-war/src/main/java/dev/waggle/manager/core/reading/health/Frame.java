@@ -1,0 +1,160 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.membership.cluster.Rehearsals;
+import dev.waggle.model.meta.Words;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What stands around every page, so that a page needs one stream only.
+ *
+ * @param manager the one that answers
+ * @param headline whether the swarm is well
+ * @param rehearsal present if the swarm is a rehearsal of a restore: what that means
+ */
+public record Frame(
+    String swarm,
+    Optional<String> manager,
+    Optional<String> leader,
+    Health health,
+    String headline,
+    Counts counts,
+    Optional<NoLeader> leaderless,
+    Optional<String> rehearsal) {
+  /**
+   * The numbers of the navigation.
+   *
+   * @param tasks that stand for a slot now
+   * @param problems what is bad or warned of
+   */
+  public record Counts(
+      int services,
+      long tasks,
+      int nodes,
+      int stacks,
+      int networks,
+      int secrets,
+      int configs,
+      long problems) {}
+
+  /**
+   * Since when this manager knows of no leader, and what to do.
+   *
+   * @param needed managers for a quorum
+   * @param start the managers that do not answer
+   */
+  public record NoLeader(
+      Instant since, int answering, int managers, int needed, List<String> start, String text) {}
+
+  static Frame of(Survey survey) {
+    Optional<Facts.Managers> managers = survey.facts().managers();
+    Optional<NoLeader> leaderless =
+        managers.filter(all -> all.leader().isEmpty()).map(all -> noLeader(survey, all));
+    List<Problem.Found> problems = Problem.all(survey);
+    return new Frame(
+        survey.state().cluster().flatMap(swarm -> swarm.spec().name()).orElse(""),
+        managers.map(all -> survey.nameOf(all.self())),
+        managers.flatMap(Facts.Managers::leader).map(survey::nameOf),
+        leaderless.isPresent()
+            ? Health.BAD
+            : problems.stream().map(Problem.Found::health).findFirst().orElse(Health.OK),
+        headline(survey, leaderless.isPresent()),
+        new Counts(
+            survey.services().size(),
+            survey.services().stream()
+                .mapToLong(one -> one.attempts().size() - one.in(Attempt.Phase.OVER).size())
+                .sum(),
+            survey.nodes().size(),
+            survey.stacks().size(),
+            survey.networks().size(),
+            survey.secrets().size(),
+            survey.configs().size(),
+            problems.stream().filter(found -> found.health().isProblem()).count()),
+        leaderless,
+        Rehearsals.notice(survey.state()));
+  }
+
+  private static String services(Survey survey) {
+    int all = survey.services().size();
+    long well = survey.services().stream().filter(one -> one.health().isAsWanted()).count();
+    long busy = survey.services().stream().filter(one -> one.health() == Health.BUSY).count();
+    if (all == 0) {
+      return "There are no services yet.";
+    }
+    if (well == all) {
+      return all == 1 ? "1 service runs as wanted." : "All " + all + " services run as wanted.";
+    }
+    return Words.of(well, all, "service", "runs as wanted", "run as wanted")
+        + (busy == 0 ? "." : ", " + busy + Words.form(busy, " is changing.", " are changing."));
+  }
+
+  private static Optional<String> nodes(Survey survey) {
+    List<NodeHealth> troubled =
+        survey.nodes().stream().filter(node -> node.health().isProblem()).toList();
+    long down = troubled.stream().filter(NodeHealth::isDown).count();
+    int all = survey.nodes().size();
+    if (troubled.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        down == troubled.size()
+            ? Words.of(down, all, "node", "is Down.", "are Down.")
+            : Words.of(troubled.size(), all, "node", "needs attention.", "need attention."));
+  }
+
+  /** The page shows the first sentence large, and a missing leader matters most. */
+  private static String headline(Survey survey, boolean leaderless) {
+    Optional<String> services = Optional.of(services(survey));
+    Optional<String> managers = survey.facts().managers().map(Frame::managers);
+    return (leaderless
+            ? Stream.of(managers, services, nodes(survey))
+            : Stream.of(services, nodes(survey), managers))
+        .flatMap(Optional::stream)
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String managers(Facts.Managers managers) {
+    if (managers.leader().isEmpty()) {
+      return "The swarm has no leader.";
+    }
+    int spare = managers.answering().size() - managers.quorum();
+    String who =
+        managers.answering().size() == managers.voters().size()
+            ? Words.count(managers.voters().size(), "manager")
+            : answering(managers);
+    return who
+        + ": "
+        + (spare <= 0 ? "none" : spare == 1 ? "one" : Integer.toString(spare))
+        + " may fail.";
+  }
+
+  private static String answering(Facts.Managers managers) {
+    return Words.of(
+        managers.answering().size(), managers.voters().size(), "manager", "answers", "answer");
+  }
+
+  private static NoLeader noLeader(Survey survey, Facts.Managers managers) {
+    boolean hasQuorum = managers.answering().size() >= managers.quorum();
+    String text =
+        answering(managers)
+            + (hasQuorum
+                ? ", which is enough to elect a leader."
+                : ", and a quorum needs " + managers.quorum() + ".")
+            + " Running tasks keep running. "
+            + managers.advice();
+    return new NoLeader(
+        managers.since(),
+        managers.answering().size(),
+        managers.voters().size(),
+        managers.quorum(),
+        managers.voters().stream()
+            .filter(voter -> !managers.answering().contains(voter))
+            .map(survey::nameOf)
+            .sorted()
+            .toList(),
+        text.strip());
+  }
+}

@@ -1,0 +1,156 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.node.NodeStatus;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.spec.Role;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How one node is doing.
+ *
+ * @param role leader, manager or worker
+ * @param state one word: its status or, if that is Ready, what else keeps tasks off it
+ * @param reachable of a manager, if the managers are known
+ * @param remark what the leader says of it
+ */
+public record NodeHealth(
+    Node node,
+    String name,
+    Health health,
+    String role,
+    String state,
+    Optional<Boolean> reachable,
+    Optional<String> remark) {
+  public static final String READY = "Ready";
+  private static final String UNREACHABLE = "Unreachable";
+
+  static NodeHealth of(Node node, Facts facts) {
+    Optional<ShownStatus> shown = Optional.ofNullable(facts.shown().get(node.id()));
+    NodeStatus status = shown.map(over -> over.over(node.status())).orElse(node.status());
+    Optional<Boolean> reachable =
+        facts
+            .managers()
+            .filter(all -> all.voters().contains(node.id()))
+            .map(all -> all.answering().contains(node.id()));
+    boolean leads =
+        facts.managers().flatMap(Facts.Managers::leader).filter(node.id()::equals).isPresent();
+    boolean silent = !reachable.orElse(true);
+    Availability availability = node.spec().availabilityOrDefault();
+    Health health;
+    if (status.state() == NodeState.DOWN) {
+      // It was taken out on purpose, and the quorum does not miss it.
+      boolean retired =
+          availability == Availability.DRAIN
+              || status.message().filter(NodeStanding.LEFT::equals).isPresent();
+      health = retired && node.role() == Role.WORKER ? Health.IDLE : Health.BAD;
+    } else if (status.state() != NodeState.READY
+        || silent
+        || shown.filter(ShownStatus::isTrouble).isPresent()) {
+      health = Health.WARN;
+    } else {
+      health = availability == Availability.ACTIVE ? Health.OK : Health.IDLE;
+    }
+    return new NodeHealth(
+        node,
+        Texts.name(node),
+        health,
+        leads ? "leader" : node.role().apiName(),
+        word(status.state(), silent, availability),
+        reachable,
+        status
+            .message()
+            .filter(text -> !text.isEmpty())
+            .filter(any -> shown.isPresent() || status.state() != NodeState.READY)
+            .map(Texts::cut));
+  }
+
+  private static String word(NodeState state, boolean silent, Availability availability) {
+    if (state != NodeState.READY) {
+      return state.apiName().substring(0, 1).toUpperCase(Locale.ROOT)
+          + state.apiName().substring(1);
+    }
+    if (silent) {
+      return UNREACHABLE;
+    }
+    return switch (availability) {
+      case ACTIVE -> READY;
+      case PAUSE -> "Paused";
+      case DRAIN -> "Drained";
+    };
+  }
+
+  boolean isDown() {
+    return node.status().state() == NodeState.DOWN;
+  }
+
+  /** Only a node's Down is written with its time. */
+  public Optional<Instant> since() {
+    return isDown() ? Optional.of(node.updatedAt()) : Optional.empty();
+  }
+
+  /** Empty if there is nothing to explain. */
+  public Optional<String> why(Survey survey) {
+    List<String> sentences = new ArrayList<>();
+    if (state.equals(UNREACHABLE)) {
+      sentences.add("This manager does not answer the other managers");
+    } else if (isDown() || health.isProblem()) {
+      sentences.add(
+          state + remark.map(text -> (state.equals(READY) ? ", but " : ": ") + text).orElse(""));
+    }
+    if (node.bookkeeping().certificateEndedMillis().isPresent()) {
+      sentences.add("Its certificate has expired");
+    }
+    if (isDown()) {
+      moved(survey).ifPresent(sentences::add);
+    }
+    return Optional.of(sentences.stream().map(Texts::sentence).collect(Collectors.joining(" ")))
+        .filter(text -> !text.isEmpty());
+  }
+
+  /** The tasks of a Down node keep their last state, so they tell what ran there. */
+  private Optional<String> moved(Survey survey) {
+    long had = 0;
+    long elsewhere = 0;
+    for (Task task : survey.state().tasksOn(node.id())) {
+      Optional<ServiceHealth> service =
+          survey.serviceOf(task).filter(one -> one.service().spec().isReplicated());
+      if (service.isPresent()
+          && !task.state().isTerminal()
+          && task.desiredState() != TaskState.REMOVE) {
+        had++;
+        elsewhere += service.get().runsInSlotOf(task) ? 1 : 0;
+      }
+    }
+    if (had == 0) {
+      return Optional.empty();
+    }
+    String verb = elsewhere == 1 || had == 1 ? " runs elsewhere" : " run elsewhere";
+    return Optional.of(
+        (elsewhere == had ? "Its " : elsewhere + " of its ") + Words.count(had, "task") + verb);
+  }
+
+  public Stream<String> labels() {
+    return node.spec().labelsOrEmpty().entrySet().stream()
+        .filter(label -> !label.getKey().startsWith(Label.PIN.key()))
+        .map(
+            label ->
+                label.getValue().isEmpty()
+                    ? label.getKey()
+                    : label.getKey() + "=" + label.getValue());
+  }
+}

@@ -1,0 +1,74 @@
+package dev.waggle.manager.core.reading.health;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Something that is wrong now, or on its way.
+ *
+ * @param kind service, node or network
+ */
+public record Problem(
+    String id, String kind, String name, Health health, String text, Optional<Instant> since) {
+  /** One that is not worded yet: most are only counted. */
+  public record Found(Health health, Supplier<Problem> worded) {}
+
+  /**
+   * Worst first. Among equals, nodes that are not Ready come first: they cause the others. Remarks
+   * on Ready nodes come last: all nodes may have the same one.
+   */
+  public static List<Found> all(Survey survey) {
+    return Stream.of(
+            nodes(survey, false),
+            survey.services().stream()
+                .map(service -> new Found(service.health(), () -> of(service))),
+            survey.networks().stream()
+                .map(network -> new Found(network.health(), () -> of(network))),
+            nodes(survey, true))
+        .flatMap(Function.identity())
+        .filter(found -> !found.health().isAsWanted())
+        .sorted(Comparator.comparing(Found::health))
+        .toList();
+  }
+
+  private static Stream<Found> nodes(Survey survey, boolean ready) {
+    return survey.nodes().stream()
+        .filter(node -> node.state().equals(NodeHealth.READY) == ready)
+        .map(node -> new Found(node.health(), () -> of(survey, node)));
+  }
+
+  private static Problem of(Survey survey, NodeHealth node) {
+    return new Problem(
+        node.node().key(),
+        "node",
+        node.name(),
+        node.health(),
+        node.why(survey).orElse(""),
+        node.since());
+  }
+
+  private static Problem of(ServiceHealth service) {
+    return new Problem(
+        service.service().key(),
+        "service",
+        service.name(),
+        service.health(),
+        service.why().orElse(""),
+        service.troubledSince());
+  }
+
+  private static Problem of(NetworkUse network) {
+    return new Problem(
+        network.network().key(),
+        "network",
+        network.name(),
+        network.health(),
+        network.why().orElse(""),
+        Optional.empty());
+  }
+}

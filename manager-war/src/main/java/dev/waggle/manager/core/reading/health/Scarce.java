@@ -1,0 +1,50 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.spec.Resources;
+import java.util.function.DoubleUnaryOperator;
+
+/**
+ * The two resources that every node has, with the words for a lack of them. Needs are rounded up
+ * and what is free down, so that the two never read the same.
+ */
+enum Scarce {
+  MEMORY,
+  CPU;
+
+  private long of(Resources resources) {
+    return Math.max(0, this == MEMORY ? resources.memoryBytesOrZero() : resources.nanoCpusOrZero());
+  }
+
+  private String text(long amount, DoubleUnaryOperator rounding) {
+    return this == MEMORY ? Words.bytes(amount, rounding) : Words.cpus(amount) + " CPU";
+  }
+
+  private String ofWhat() {
+    return this == MEMORY ? " of memory" : "";
+  }
+
+  /** "512 MB of memory". */
+  String need(Resources needed) {
+    return text(of(needed), Math::ceil) + ofWhat();
+  }
+
+  String free(Resources free) {
+    return text(of(free), Math::floor);
+  }
+
+  /** The share of the need that is missing; 0 if there is enough. */
+  double shortfall(Resources free, Resources needed) {
+    return of(needed) > of(free) ? (double) (of(needed) - of(free)) / of(needed) : 0;
+  }
+
+  /** "290 MB of memory free, 512 MB needed". */
+  String lack(Resources free, Resources needed) {
+    return free(free) + ofWhat() + " free, " + text(of(needed), Math::ceil) + " needed";
+  }
+
+  /** "202 MB less memory". */
+  String less(Resources free, Resources needed) {
+    return text(of(needed) - of(free), Math::ceil) + (this == MEMORY ? " less memory" : " less");
+  }
+}

@@ -1,0 +1,331 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.orchestrator.UpdatableSlots;
+import dev.waggle.manager.core.deciders.restart.Failing;
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.reading.history.PolicyRow;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.task.Failures;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** How one service is doing, from one pass over its tasks. Its reasons are worded when asked. */
+public final class ServiceHealth {
+  private final Survey survey;
+  private final Service service;
+  private final List<Attempt> attempts = new ArrayList<>();
+  private final Map<Attempt.Phase, List<Attempt>> byPhase = new EnumMap<>(Attempt.Phase.class);
+  private final Set<Place> runningIn = new HashSet<>();
+  private final Map<Map.Entry<Long, List<LocalData>>, Waiting> waiting = new HashMap<>();
+  private final Optional<DependencyWait> dependency;
+  private final Optional<Failing> failing;
+  private final long wanted;
+  private final Health health;
+
+  ServiceHealth(Survey survey, Service service) {
+    this.survey = survey;
+    this.service = service;
+    ClusterState state = survey.state();
+    Once<Set<Place>> held =
+        new Once<>(() -> UpdatableSlots.of(state, service, state.clusterMillis()).keySet());
+    List<Task> tasks = state.tasksOf(service.id());
+    this.dependency = DependencyWait.of(state, service, tasks);
+    long places = 0;
+    for (var slot : Place.group(service, tasks).entrySet()) {
+      boolean counted = false;
+      for (Attempt attempt :
+          Attempt.ofSlot(
+              state, service, slot.getValue(), () -> isNeeded(slot.getKey(), held), isBlocked())) {
+        attempts.add(attempt);
+        byPhase.computeIfAbsent(attempt.phase(), first -> new ArrayList<>()).add(attempt);
+        counted |= attempt.isCurrent() && attempt.phase() != Attempt.Phase.STOPS;
+        if (attempt.isRunning()) {
+          runningIn.add(slot.getKey());
+        }
+      }
+      places += counted ? 1 : 0;
+    }
+    this.wanted = wanted(service, places);
+    this.failing =
+        Failing.of(
+            attempts.stream()
+                .map(Attempt::loop)
+                .filter(Optional::isPresent)
+                .map(Optional::get)
+                .toList());
+    this.health = judge();
+  }
+
+  /** Whether a slot without a wanted task still counts, by the orchestrators' own rule. */
+  private boolean isNeeded(Place place, Once<Set<Place>> held) {
+    return service.spec().isJob()
+        ? place.node().filter(node -> NodeStanding.losesTasks(survey.state(), node)).isEmpty()
+        : held.get().contains(place);
+  }
+
+  private static long wanted(Service service, long places) {
+    if (service.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob job) {
+      return job.totalCompletionsOrDefault();
+    }
+    return service.spec().isReplicated() ? service.spec().replicas() : places;
+  }
+
+  private Health judge() {
+    if (runFailure().isPresent()) {
+      return Health.BAD;
+    }
+    if (isBetweenRuns()) {
+      return Health.IDLE;
+    }
+    if (failing.isPresent()) {
+      // A task that runs between two failures must not make the colour flicker.
+      return attempts.stream().anyMatch(one -> one.isRunning() && one.loop().isEmpty())
+          ? Health.WARN
+          : Health.BAD;
+    }
+    if (isBlocked()
+        || byPhase.values().stream().anyMatch(some -> some.get(0).health().isProblem())) {
+      return running() == 0 ? Health.BAD : Health.WARN;
+    }
+    if (UpdateFailure.hasPaused(service)) {
+      return Health.WARN;
+    }
+    if (dependency.isPresent()) {
+      return Health.BUSY;
+    }
+    if (service.spec().isJob()) {
+      return done() >= wanted ? Health.IDLE : Health.OK;
+    }
+    if (isUpdating() || running() + done() != wanted) {
+      return Health.BUSY;
+    }
+    return running() == 0 ? Health.IDLE : Health.OK;
+  }
+
+  public Service service() {
+    return service;
+  }
+
+  public String name() {
+    return service.name();
+  }
+
+  public Optional<String> stack() {
+    return Texts.stack(service.spec().labelsOrEmpty());
+  }
+
+  public String image() {
+    return Texts.image(service.spec().taskTemplateOrEmpty());
+  }
+
+  public Health health() {
+    return health;
+  }
+
+  public Optional<Failing> failing() {
+    return failing;
+  }
+
+  /** The task whose log says most about its trouble. */
+  public Optional<Task> lastFailed() {
+    Stream<Task> failed =
+        runFailure().isPresent()
+            ? attempts.stream().map(Attempt::task).filter(Attempt::hasFailed)
+            : attempts.stream().flatMap(one -> one.lastFailed().stream());
+    return failed
+        .filter(any -> health.isProblem())
+        .max(Comparator.comparingLong(task -> task.bookkeeping().statusAppliedAtMillis()));
+  }
+
+  /** All its tasks: by slot, and in each the newest first. */
+  public List<Attempt> attempts() {
+    return attempts;
+  }
+
+  List<Attempt> in(Attempt.Phase phase) {
+    return byPhase.getOrDefault(phase, List.of());
+  }
+
+  /** Slots in which a task runs. */
+  public long running() {
+    return runningIn.size();
+  }
+
+  boolean runsInSlotOf(Task task) {
+    return runningIn.contains(Place.of(service, task));
+  }
+
+  /** Of a job: how many tasks are to complete. */
+  public long wanted() {
+    return wanted;
+  }
+
+  long done() {
+    return in(Attempt.Phase.DONE).size();
+  }
+
+  Optional<DependencyWait> dependency() {
+    return dependency;
+  }
+
+  private boolean isBlocked() {
+    return dependency.filter(DependencyWait::isBlocked).isPresent();
+  }
+
+  private boolean isBetweenRuns() {
+    return service.cron().filter(cron -> cron.run().isEmpty()).isPresent();
+  }
+
+  /** Why the run of a job with a schedule, or of one in a start order, has failed. */
+  Optional<String> runFailure() {
+    return failedRun()
+        .map(CronState.Past::why)
+        .or(
+            () ->
+                service
+                    .updateStatus()
+                    .filter(
+                        any ->
+                            service.spec().isJob()
+                                && UpdateFailure.hasPaused(service)
+                                && dependency.isEmpty())
+                    .map(status -> status.message().replaceFirst("^the run failed: ", "")));
+  }
+
+  /** It counts until the next run begins: a deploy does not make up for a backup. */
+  private Optional<CronState.Past> failedRun() {
+    return service.cron().filter(any -> isBetweenRuns()).stream()
+        .flatMap(cron -> cron.past().stream())
+        .filter(run -> run.result() != CronState.Result.MISSED)
+        .reduce((older, newer) -> newer)
+        .filter(run -> run.result() == CronState.Result.FAILED);
+  }
+
+  /** The status of a rolling update. Cron and start order use the same field for their own ends. */
+  Optional<UpdateStatus> update() {
+    boolean ofRun =
+        service.cron().isPresent() || (service.spec().isJob() && UpdateFailure.hasPaused(service));
+    return service.updateStatus().filter(status -> !ofRun && !PolicyRow.isWait(status.message()));
+  }
+
+  public boolean isUpdatePaused() {
+    return isUpdate(UpdateState.PAUSED) || isUpdate(UpdateState.ROLLBACK_PAUSED);
+  }
+
+  public boolean isUpdating() {
+    return isUpdate(UpdateState.UPDATING) || isUpdate(UpdateState.ROLLBACK_STARTED);
+  }
+
+  boolean isUpdate(UpdateState state) {
+    return update().filter(status -> status.state() == state).isPresent();
+  }
+
+  /** "3 of 5". */
+  public String count() {
+    if (isBetweenRuns()) {
+      return "–";
+    }
+    return service.spec().isJob()
+        ? done() + " of " + wanted + " done"
+        : running() + " of " + wanted;
+  }
+
+  /** "3 of 5 tasks run". */
+  public String summary() {
+    if (isBetweenRuns()) {
+      return "No run is under way";
+    }
+    if (service.spec().isJob()) {
+      return Words.of(done(), wanted, "task", "has completed", "have completed");
+    }
+    return wanted == 0 && running() == 0
+        ? "No tasks are wanted"
+        : Words.of(running(), wanted, "task", "runs", "run");
+  }
+
+  /** The nodes' answers to the task, which all tasks of its spec and pinned volumes share. */
+  public Waiting waiting(Task task) {
+    List<LocalData> pinned = survey.pins().ties(task);
+    return waiting.computeIfAbsent(
+        Map.entry(task.bookkeeping().specVersion(), pinned),
+        key -> new Waiting(survey, this, task, pinned));
+  }
+
+  /** The nodes' answers to one more task: in the first slot that waits, else in a new one. */
+  public NodeRefusals refusals() {
+    long slot =
+        in(Attempt.Phase.WAITS).stream()
+            .findFirst()
+            .map(first -> first.task().slot())
+            .orElse(wanted + 1);
+    return new NodeRefusals(
+        survey, TaskFactory.retainedSpec(service), survey.pins().ties(service, slot));
+  }
+
+  /** The nodes' answers to the first task that waits. */
+  public Optional<Waiting> waiting() {
+    return in(Attempt.Phase.WAITS).stream().findFirst().map(first -> waiting(first.task()));
+  }
+
+  /** Since when the oldest of its troubles lasts. */
+  Optional<Instant> troubledSince() {
+    return attempts.stream()
+        .filter(attempt -> attempt.health().isProblem())
+        .map(attempt -> attempt.loop().map(Failures::since).orElseGet(attempt::since))
+        .min(Comparator.naturalOrder())
+        .or(() -> failedRun().map(CronState.Past::endedAt));
+  }
+
+  /** What would help, a sentence each. */
+  public List<String> help() {
+    if (runFailure().isPresent()) {
+      return List.of(
+          "Look for the cause: docker service logs " + name(),
+          "Run it again: docker service update --force " + name());
+    }
+    return Stream.of(
+            failing.flatMap(any -> whereToLook()).stream(),
+            dependency.flatMap(DependencyWait::remedy).stream(),
+            waiting().stream().flatMap(why -> why.help().stream()))
+        .flatMap(Function.identity())
+        .toList();
+  }
+
+  private Optional<String> whereToLook() {
+    if (lastFailed().isEmpty()) {
+      return Optional.of(
+          "Keep failed tasks and their logs: docker swarm update --task-history-limit 5");
+    }
+    return lastFailed()
+        .filter(task -> task.state() != TaskState.REJECTED)
+        .map(any -> "Look for the cause: docker service logs " + name());
+  }
+
+  /** Empty if there is nothing to explain. */
+  public Optional<String> why() {
+    return ServiceReasons.of(survey, this);
+  }
+}

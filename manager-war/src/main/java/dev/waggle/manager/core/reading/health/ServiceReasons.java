@@ -1,0 +1,173 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.reading.history.PolicyRow;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.service.UpdateState;
+import dev.waggle.model.task.ExitWords;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Why a service does not run as wanted, in two sentences at most: the worst causes first. */
+final class ServiceReasons {
+  private static final int SENTENCES = 2;
+
+  private final Survey survey;
+  private final ServiceHealth service;
+
+  private ServiceReasons(Survey survey, ServiceHealth service) {
+    this.survey = survey;
+    this.service = service;
+  }
+
+  static Optional<String> of(Survey survey, ServiceHealth service) {
+    ServiceReasons reasons = new ServiceReasons(survey, service);
+    Optional<String> failed = service.runFailure();
+    if (failed.isPresent()) {
+      return Optional.of(Texts.sentence("The last run failed: " + ExitWords.plain(failed.get())));
+    }
+    if (!service.health().isProblem()) {
+      return Stream.of(reasons.rolledBack(), reasons.held().or(reasons::harmless))
+          .flatMap(Optional::stream)
+          .map(Texts::sentence)
+          .reduce((one, other) -> one + " " + other);
+    }
+    return Optional.of(
+        Stream.of(
+                reasons.paused(),
+                reasons.failing(),
+                reasons.held(),
+                reasons.tasks(
+                    Attempt.Phase.GAVE_UP,
+                    "failed and is not restarted",
+                    "failed and are not restarted"),
+                reasons.tasks(
+                    Attempt.Phase.STOPPED,
+                    "was stopped, and its restart policy allows no other",
+                    "were stopped, and their restart policy allows no others"),
+                reasons.tasks(Attempt.Phase.WAITS, "is pending", "are pending"),
+                reasons.tasks(
+                    Attempt.Phase.RETRIES, "failed and starts again", "failed and start again"),
+                reasons.tasks(Attempt.Phase.STUCK, "cannot start", "cannot start"),
+                reasons.tasks(
+                    Attempt.Phase.LOST, "is on a node that is Down", "are on nodes that are Down"),
+                reasons.rolledBack())
+            .flatMap(Optional::stream)
+            .limit(SENTENCES)
+            .map(Texts::sentence)
+            .collect(Collectors.joining(" ")));
+  }
+
+  private Optional<String> failing() {
+    return service
+        .failing()
+        .map(
+            failing ->
+                failing.text(
+                    service.wanted(),
+                    service.attempts().stream()
+                        .filter(one -> one.loop().isPresent())
+                        .max(
+                            Comparator.comparingLong(
+                                one -> one.task().bookkeeping().createdAtMillis()))
+                        .flatMap(newest -> newest.lastError(survey.state()))));
+  }
+
+  private Optional<String> held() {
+    boolean ofTasks = service.attempts().stream().anyMatch(Attempt::isWaiting);
+    return service
+        .dependency()
+        .map(wait -> (ofTasks ? "It " : "The update ") + ExitWords.plain(wait.text()));
+  }
+
+  private Optional<String> moving() {
+    long moves = service.attempts().stream().filter(one -> Attempt.takesOver(one.task())).count();
+    return moves == 0
+        ? Optional.empty()
+        : Optional.of(
+            Words.of(
+                moves, service.wanted(), "task", "moves to another node", "move to other nodes"));
+  }
+
+  private Optional<String> paused() {
+    if (service.isUpdate(UpdateState.PAUSED)) {
+      return Optional.of(becauseOfTask("The update is paused") + " Roll back, or update again");
+    }
+    return service.isUpdate(UpdateState.ROLLBACK_PAUSED)
+        ? Optional.of(becauseOfTask("The rollback is paused") + " Update again")
+        : Optional.empty();
+  }
+
+  private String becauseOfTask(String what) {
+    String reason =
+        UpdateFailure.reasonOf(service.service())
+            .map(text -> ": " + ExitWords.plain(text))
+            .orElse("");
+    return Texts.sentence(what + " because a task failed" + reason);
+  }
+
+  private Optional<String> rolledBack() {
+    return UpdateFailure.reasonOf(service.service())
+        .filter(any -> UpdateFailure.wasRolledBack(service.service()))
+        .map(
+            why ->
+                PolicyRow.isWait(why)
+                    ? "The last update was rolled back because of "
+                        + why.substring(PolicyRow.WAITS.length())
+                    : becauseOfTask("The last update was rolled back"));
+  }
+
+  private Optional<String> tasks(Attempt.Phase phase, String one, String many) {
+    List<Attempt> those =
+        service.in(phase).stream()
+            .filter(attempt -> phase != Attempt.Phase.RETRIES || attempt.loop().isEmpty())
+            .toList();
+    return those.stream()
+        .findFirst()
+        .map(
+            first ->
+                Words.of(those.size(), Math.max(those.size(), service.wanted()), "task", one, many)
+                    + cause(first).map(cause -> ": " + cause).orElse(""));
+  }
+
+  private Optional<String> cause(Attempt attempt) {
+    return switch (attempt.phase()) {
+      case WAITS -> Optional.of(service.waiting(attempt.task()).summary());
+      case RETRIES, GAVE_UP -> attempt.lastError(survey.state());
+      case LOST -> attempt.task().nodeId().map(survey::nameOf);
+      default -> Texts.error(survey.state(), attempt.task());
+    };
+  }
+
+  private Optional<String> harmless() {
+    if (service.service().spec().isJob()) {
+      return Optional.empty();
+    }
+    if (service.isUpdating()) {
+      return UpdateProgress.of(survey.state(), service)
+          .map(
+              update ->
+                  (service.isUpdate(UpdateState.UPDATING) ? "Updating: " : "") + update.text());
+    }
+    long missing = service.wanted() - service.running() - service.done();
+    if (missing > 0) {
+      return Optional.of(
+          Words.of(missing, service.wanted(), "task", "is starting", "are starting"));
+    }
+    if (missing < 0) {
+      return Optional.of(
+          Words.count(-missing, "task") + (missing == -1 ? " is" : " are") + " stopping");
+    }
+    return service.wanted() == 0 && service.service().spec().isGlobal()
+        ? Optional.of("No active node meets its placement rules")
+        : tasks(
+                Attempt.Phase.DONE,
+                "has completed and is not restarted",
+                "have completed and are not restarted")
+            .or(this::moving);
+  }
+}

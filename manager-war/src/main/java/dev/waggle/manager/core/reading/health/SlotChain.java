@@ -1,0 +1,62 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.Failures;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** How a slot came to its task: the tries before it that went wrong, as far as they are kept. */
+public final class SlotChain {
+  private static final int STEPS = 3;
+  private static final int ERROR = 40;
+
+  private SlotChain() {}
+
+  /** The tasks right before this one that failed or lost their node, newest first. */
+  public static List<Task> mishaps(ClusterState state, Attempt attempt) {
+    return attempt.before().stream()
+        .takeWhile(task -> Attempt.hasFailed(task) || lostItsNode(state, task))
+        .toList();
+  }
+
+  /** Which try it is. A slot that keeps failing has had more than the task history keeps. */
+  public static long tries(Attempt attempt, List<Task> mishaps) {
+    return 1 + Math.max(mishaps.size(), attempt.loop().map(Failures::count).orElse(0L));
+  }
+
+  private static boolean lostItsNode(ClusterState state, Task task) {
+    return task.state() == TaskState.ORPHANED
+        || (!task.state().isTerminal() && Attempt.isLost(state, task));
+  }
+
+  /** "Try 3: failed on host2 (out of memory) → host4 went Down → host3"; empty after no mishap. */
+  public static Optional<String> of(Survey survey, Attempt attempt, List<Task> mishaps) {
+    if (mishaps.isEmpty() || !attempt.isCurrent()) {
+      return Optional.empty();
+    }
+    List<String> steps = new ArrayList<>();
+    mishaps.stream().limit(STEPS).forEach(task -> steps.add(0, step(survey, task)));
+    if (tries(attempt, mishaps) - 1 > steps.size()) {
+      steps.add(0, "…");
+    }
+    steps.add(attempt.task().nodeId().map(survey::nameOf).orElse("no node yet"));
+    return Optional.of("Try " + tries(attempt, mishaps) + ": " + String.join(" → ", steps));
+  }
+
+  private static String step(Survey survey, Task task) {
+    String node = task.nodeId().map(survey::nameOf).orElse("no node");
+    return Attempt.hasFailed(task)
+        ? task.state().apiName()
+            + " on "
+            + node
+            + Texts.error(survey.state(), task)
+                .map(error -> " (" + Printable.cut(error, ERROR) + ")")
+                .orElse("")
+        : node + " went Down";
+  }
+}

@@ -1,0 +1,15 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.deciders.text.Texts;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** How many there are, and the first names. */
+public record Some(int total, List<String> names) {
+  private static final int NAMED = 8;
+
+  public static Some of(Stream<String> names) {
+    List<String> all = names.sorted().toList();
+    return new Some(all.size(), all.stream().limit(NAMED).map(Texts::cut).toList());
+  }
+}

@@ -1,0 +1,51 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.model.meta.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** All that has one stack's label. */
+public record StackHealth(
+    String name,
+    List<ServiceHealth> services,
+    List<NetworkUse> networks,
+    List<PayloadUse> secrets,
+    List<PayloadUse> configs) {
+  /** By name. A stack whose services are gone is there as long as anything has its label. */
+  static List<StackHealth> all(Survey survey) {
+    Map<String, StackHealth> stacks = new TreeMap<>();
+    Function<String, StackHealth> named = name -> stacks.computeIfAbsent(name, StackHealth::empty);
+    survey
+        .services()
+        .forEach(one -> one.stack().map(named).ifPresent(stack -> stack.services.add(one)));
+    survey
+        .networks()
+        .forEach(one -> one.stack().map(named).ifPresent(stack -> stack.networks.add(one)));
+    survey
+        .secrets()
+        .forEach(one -> one.stack().map(named).ifPresent(stack -> stack.secrets.add(one)));
+    survey
+        .configs()
+        .forEach(one -> one.stack().map(named).ifPresent(stack -> stack.configs.add(one)));
+    return List.copyOf(stacks.values());
+  }
+
+  private static StackHealth empty(String name) {
+    return new StackHealth(
+        name, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+  }
+
+  public Health health() {
+    return services.stream().map(ServiceHealth::health).reduce(Health.IDLE, Health::orWorse);
+  }
+
+  public String text() {
+    long well = services.stream().filter(service -> service.health().isAsWanted()).count();
+    return services.isEmpty()
+        ? "No services"
+        : Words.of(well, services.size(), "service", "runs as wanted", "run as wanted");
+  }
+}

@@ -1,0 +1,186 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.deciders.schedule.NodeChecks;
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** How the objects of one state are doing; each is judged once. Lists are by name, then by id. */
+public final class Survey {
+  private final ClusterState state;
+  private final Facts facts;
+  private final NodeChecks checks;
+  private final Map<ServiceId, ServiceHealth> judged = new HashMap<>();
+  private final Once<List<ServiceHealth>> services = new Once<>(this::judgeServices);
+  private final Once<List<NodeHealth>> nodes = new Once<>(this::judgeNodes);
+  private final Once<List<NetworkUse>> networks = new Once<>(() -> NetworkUse.all(state()));
+  private final Once<List<PayloadUse>> secrets = new Once<>(() -> PayloadUse.secrets(state()));
+  private final Once<List<PayloadUse>> configs = new Once<>(() -> PayloadUse.configs(state()));
+  private final Once<List<StackHealth>> stacks = new Once<>(() -> StackHealth.all(this));
+  private final Once<Frame> frame = new Once<>(() -> Frame.of(this));
+  private final Once<Map<NodeId, List<Placed>>> placed = new Once<>(this::place);
+  private final Once<Some> meshNodes = new Once<>(this::findMeshNodes);
+
+  private final Once<VolumePins> pins = new Once<>(() -> VolumePins.of(state()));
+
+  /** A task with its service. */
+  public record Placed(ServiceHealth service, Attempt attempt) {}
+
+  public Survey(ClusterState state, Facts facts) {
+    this.state = state;
+    this.facts = facts;
+    this.checks = new NodeChecks(state, this::takesTasks);
+  }
+
+  public ClusterState state() {
+    return state;
+  }
+
+  public long index() {
+    return state.appliedIndex();
+  }
+
+  public Facts facts() {
+    return facts;
+  }
+
+  public NodeChecks checks() {
+    return checks;
+  }
+
+  VolumePins pins() {
+    return pins.get();
+  }
+
+  public Frame frame() {
+    return frame.get();
+  }
+
+  public List<ServiceHealth> services() {
+    return services.get();
+  }
+
+  public List<NodeHealth> nodes() {
+    return nodes.get();
+  }
+
+  public List<NetworkUse> networks() {
+    return networks.get();
+  }
+
+  public List<PayloadUse> secrets() {
+    return secrets.get();
+  }
+
+  public List<PayloadUse> configs() {
+    return configs.get();
+  }
+
+  public List<StackHealth> stacks() {
+    return stacks.get();
+  }
+
+  /** The tasks that are assigned to the node and have not ended; none on a node that is Down. */
+  public List<Placed> placedOn(NodeId node) {
+    return placed.get().getOrDefault(node, List.of());
+  }
+
+  public boolean runsOn(ServiceHealth service, NodeId node) {
+    return placedOn(node).stream().anyMatch(one -> one.service().equals(service));
+  }
+
+  /** The nodes on which ports of the routing mesh are open. */
+  public Some meshNodes() {
+    return meshNodes.get();
+  }
+
+  /** The service that a client names; refused if there is none. */
+  public ServiceHealth service(String reference) {
+    return of(References.service(state, reference).orThrow());
+  }
+
+  /** The node that a client names; refused if there is none. */
+  public NodeId node(String reference) {
+    return References.node(state, reference).orThrow().id();
+  }
+
+  /** Empty if the service was removed. */
+  Optional<ServiceHealth> serviceOf(Task task) {
+    return task.serviceId().flatMap(state.services()::get).map(this::of);
+  }
+
+  /** The id of a node that was removed. */
+  public String nameOf(NodeId node) {
+    return state.nodes().get(node).map(Texts::name).orElse(node.value());
+  }
+
+  private ServiceHealth of(Service service) {
+    return judged.computeIfAbsent(service.id(), id -> new ServiceHealth(this, service));
+  }
+
+  private List<ServiceHealth> judgeServices() {
+    return state.services().stream()
+        .sorted(Comparator.comparing(Service::name))
+        .map(this::of)
+        .toList();
+  }
+
+  private Map<NodeId, List<Placed>> place() {
+    Map<NodeId, List<Placed>> byNode = new HashMap<>();
+    for (ServiceHealth service : services()) {
+      for (Attempt attempt : service.attempts()) {
+        if (attempt.isPlaced()) {
+          attempt
+              .task()
+              .nodeId()
+              .ifPresent(
+                  node ->
+                      byNode
+                          .computeIfAbsent(node, first -> new ArrayList<>())
+                          .add(new Placed(service, attempt)));
+        }
+      }
+    }
+    return byNode;
+  }
+
+  private Some findMeshNodes() {
+    return Some.of(
+        nodes().stream()
+            .filter(node -> !node.isDown())
+            .filter(
+                node ->
+                    node.node()
+                        .bookkeeping()
+                        .network()
+                        .filter(part -> part.reported().carries())
+                        .isPresent())
+            .map(NodeHealth::name));
+  }
+
+  private List<NodeHealth> judgeNodes() {
+    return state.nodes().stream()
+        .map(node -> NodeHealth.of(node, facts))
+        .sorted(Comparator.comparing(NodeHealth::name))
+        .toList();
+  }
+
+  /** Whether the node has a session and is ready by its own word. */
+  public boolean takesTasks(NodeId node) {
+    ShownStatus shown = facts.shown().get(node);
+    return shown == null || shown.state() == NodeState.READY;
+  }
+}

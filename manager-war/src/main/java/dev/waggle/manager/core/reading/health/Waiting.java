@@ -1,0 +1,253 @@
+package dev.waggle.manager.core.reading.health;
+
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.schedule.FreeResources;
+import dev.waggle.manager.core.deciders.schedule.NodeChecks;
+import dev.waggle.manager.core.deciders.text.Texts;
+import dev.waggle.manager.core.deciders.update.UpdateRules;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.Place;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.spec.Availability;
+import dev.waggle.model.task.TaskState;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Why tasks of one spec wait, and what would help. Each node is asked once, however many tasks
+ * there are. Of a service with a task on each node, only the nodes where one waits are asked.
+ */
+public final class Waiting {
+  private static final int NAMED_NODES = 3;
+
+  private final Survey survey;
+  private final String service;
+  private final Task task;
+  private final boolean startsFirst;
+
+  /** A volume that ties the task to a node. The task's own error names both. */
+  private final Optional<LocalData> pin;
+
+  private final Map<NodeId, NodeRefusals.Refusal> byNode = new LinkedHashMap<>();
+  private final Once<String> firstAnswers = new Once<>(this::firstAnswers);
+
+  /**
+   * Empty where the task's own error tells more: the allocator holds it back, or a node would take
+   * it by now.
+   */
+  private final Optional<NodeRefusals> refusals;
+
+  Waiting(Survey survey, ServiceHealth service, Task task, List<LocalData> pinned) {
+    this.survey = survey;
+    this.service = service.name();
+    this.task = task;
+    this.pin =
+        pinned.stream().filter(volume -> survey.pins().holder(volume).isPresent()).findFirst();
+    this.startsFirst =
+        UpdateRules.of(service.service()).isStartFirst() && service.runsInSlotOf(task);
+    List<Node> asked = asked(survey, service);
+    Optional<NodeRefusals> known =
+        survey
+            .state()
+            .specOf(task)
+            .filter(any -> task.state() == TaskState.PENDING)
+            .filter(any -> DataSearch.whyWaits(survey.state(), survey.pins(), task).isEmpty())
+            .map(spec -> new NodeRefusals(survey, spec, pinned));
+    List<NodeRefusals.Refusal> all = known.map(of -> of.by(asked)).orElse(List.of());
+    this.refusals = known.filter(any -> !all.isEmpty() && all.size() == asked.size());
+    if (refusals.isPresent()) {
+      all.forEach(one -> byNode.put(one.node().id(), one));
+    }
+  }
+
+  private static List<Node> asked(Survey survey, ServiceHealth service) {
+    Set<NodeId> bound = new HashSet<>();
+    service.in(Attempt.Phase.WAITS).forEach(one -> one.task().nodeId().ifPresent(bound::add));
+    return survey.nodes().stream()
+        .map(NodeHealth::node)
+        .filter(node -> !Place.isOnNodes(service.service()) || bound.contains(node.id()))
+        .toList();
+  }
+
+  /** The nodes' answers, the nearest to taking a task first. */
+  public Collection<NodeRefusals.Refusal> refusals() {
+    return byNode.values();
+  }
+
+  /** What stands in the row of a task that waits. */
+  public String of(Task waiting) {
+    if (refusals.isEmpty() || pin.isPresent()) {
+      return Texts.error(survey.state(), waiting).orElse("");
+    }
+    return waiting
+        .nodeId()
+        .map(byNode::get)
+        .map(NodeRefusals.Refusal::named)
+        .orElseGet(firstAnswers::get);
+  }
+
+  private String firstAnswers() {
+    int more = byNode.size() - NAMED_NODES;
+    return Texts.cut(
+            refusals().stream()
+                .limit(NAMED_NODES)
+                .map(NodeRefusals.Refusal::named)
+                .collect(Collectors.joining(" · ")))
+        + (more > 0 ? " · " + Words.count(more, "more node") : "");
+  }
+
+  /** The end of "2 of 5 tasks are pending: …". */
+  String summary() {
+    if (refusals.isEmpty() || pin.isPresent() || task.nodeId().isPresent()) {
+      return of(task);
+    }
+    NodeRefusals of = refusals.get();
+    NodeRefusals.Refusal nearest = nearest();
+    boolean allCount = refusals().stream().allMatch(one -> one.eligible() && !one.isUnavailable());
+    String node = allCount ? "node" : "eligible node";
+    if (!nearest.eligible()) {
+      return "no node meets " + unmet(of);
+    }
+    return switch (nearest.cause()) {
+      case UNAVAILABLE ->
+          refusals().stream().filter(NodeRefusals.Refusal::eligible).count() == 1
+              ? "only %s is eligible, and it is %s".formatted(nearest.name(), nearest.text().get())
+              : "no eligible node is Ready and active";
+      case RESOURCES -> shortage(of, node);
+      case MAX_REPLICAS ->
+          "each "
+              + node
+              + " has the limit of "
+              + Words.count(of.placement().maxReplicasOrZero(), "replica");
+      case HOST_PORT -> "its host port is taken on each " + node;
+      case CONSTRAINTS, PLATFORM, OTHER -> "no node takes it; " + nearest.named();
+    };
+  }
+
+  /** One resource is named only if it is short on every node that counts. */
+  private String shortage(NodeRefusals of, String node) {
+    List<NodeRefusals.Refusal> candidates =
+        refusals().stream().filter(one -> one.eligible() && !one.isUnavailable()).toList();
+    for (Scarce scarce : Scarce.values()) {
+      NodeRefusals.Refusal most =
+          Collections.min(
+              candidates,
+              Comparator.comparingDouble(
+                  one -> scarce.shortfall(of.free(one.node()), of.needed())));
+      if (of.scarce(most.node()).contains(scarce)) {
+        return "no %s has %s free; the most is %s on %s"
+            .formatted(
+                node, scarce.need(of.needed()), scarce.free(of.free(most.node())), most.name());
+      }
+    }
+    return "no " + node + " has room; " + nearest().named();
+  }
+
+  /** What would help, a sentence each. */
+  List<String> help() {
+    return refusals
+        .map(
+            of -> Stream.of(stopFirst(), comebacks(of), changes(of)).flatMap(some -> some).toList())
+        .orElse(List.of());
+  }
+
+  /** The task that this one is to replace may hold what it waits for. */
+  private Stream<String> stopFirst() {
+    boolean lacksRoom =
+        switch (nearest().cause()) {
+          case RESOURCES, MAX_REPLICAS, HOST_PORT -> nearest().eligible();
+          default -> false;
+        };
+    return startsFirst && lacksRoom
+        ? Stream.of(
+            "Stop the old task first: docker service update --update-order stop-first " + service)
+        : Stream.empty();
+  }
+
+  private Stream<String> comebacks(NodeRefusals of) {
+    return refusals().stream()
+        .filter(one -> one.isUnavailable() && one.eligible() && isLargeEnough(of, one))
+        .limit(NAMED_NODES)
+        .map(
+            one ->
+                one.node().spec().availabilityOrDefault() == Availability.ACTIVE
+                    ? "Bring " + one.name() + " back."
+                    : "Set " + one.name() + " to active.");
+  }
+
+  private Stream<String> changes(NodeRefusals of) {
+    NodeRefusals.Refusal nearest = nearest();
+    if (pin.isPresent()) {
+      return Stream.concat(
+          reserveLess(of, nearest)
+              .filter(any -> nearest.cause() == NodeChecks.Cause.RESOURCES)
+              .stream(),
+          survey
+              .pins()
+              .holder(pin.get())
+              .map(node -> NodePins.howToMove(node, pin.get()) + ".")
+              .stream());
+    }
+    return switch (nearest.eligible() ? nearest.cause() : NodeChecks.Cause.CONSTRAINTS) {
+      case RESOURCES -> Stream.concat(reserveLess(of, nearest).stream(), Stream.of(moreRoom(of)));
+      case CONSTRAINTS ->
+          Stream.of(
+              "Label or add a node so that it meets " + unmet(of) + ".",
+              "Change the constraints of " + service + ".");
+      case MAX_REPLICAS -> Stream.of("Raise --replicas-max-per-node.", "Add a node.");
+      case HOST_PORT -> Stream.of("Publish the port in ingress mode.", "Add a node.");
+      case PLATFORM -> Stream.of("Use an image that exists for the nodes' platform.");
+      case UNAVAILABLE, OTHER -> Stream.of();
+    };
+  }
+
+  private Optional<String> reserveLess(NodeRefusals of, NodeRefusals.Refusal nearest) {
+    String less =
+        of.scarce(nearest.node()).stream()
+            .map(scarce -> scarce.less(of.free(nearest.node()), of.needed()))
+            .collect(Collectors.joining(" and "));
+    return less.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Reserve %s for %s: then %s has room for a task."
+                .formatted(less, service, nearest.name()));
+  }
+
+  private String moreRoom(NodeRefusals of) {
+    Optional<NodeRefusals.Refusal> large =
+        refusals().stream()
+            .filter(one -> one.cause() == NodeChecks.Cause.RESOURCES && isLargeEnough(of, one))
+            .findFirst();
+    if (task.nodeId().isPresent()) {
+      return large
+          .map(one -> "Move other tasks off " + one.name() + ".")
+          .orElse("Add a constraint that leaves out the nodes that are too small.");
+    }
+    return large.map(one -> "Add a node like " + one.name() + ".").orElse("Add a larger node.");
+  }
+
+  private static boolean isLargeEnough(NodeRefusals of, NodeRefusals.Refusal refusal) {
+    return FreeResources.of(refusal.node().description().resources()).has(of.needed());
+  }
+
+  private String unmet(NodeRefusals of) {
+    return of.unmetBy(refusals().stream().map(NodeRefusals.Refusal::node).toList());
+  }
+
+  private NodeRefusals.Refusal nearest() {
+    return refusals().iterator().next();
+  }
+}

@@ -1,0 +1,11 @@
+package dev.waggle.manager.core.reading.history;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * How far a manager's history reaches, and how far it may.
+ *
+ * @param since the time of the oldest row of the swarm; empty if there is none
+ */
+public record HistoryReach(Optional<Instant> since, long maxRows, long maxDays) {}

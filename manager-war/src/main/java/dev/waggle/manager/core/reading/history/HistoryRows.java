@@ -1,0 +1,343 @@
+package dev.waggle.manager.core.reading.history;
+
+import dev.waggle.manager.core.deciders.text.TaskErrors;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterEvent;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.Overlay;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.object.ConsoleSession;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.RemoteClient;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.StackRevision;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.Volume;
+import dev.waggle.model.object.service.UpdateStatus;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.task.CheckOutput;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * What is written down of an applied entry: a row for each change that a person can see. What only
+ * managers know of an object makes no row.
+ */
+public final class HistoryRows {
+  /** What has changed, in the swarm's row of a backup. */
+  public static final String BACKED_UP = "backup taken";
+
+  /** The same of a restore; the backup's time follows. */
+  public static final String RESTORED = "restored from the backup of ";
+
+  private final Applied applied;
+
+  /** What tasks were made from may go with the last of them, in the same entry. */
+  private final Map<String, RetainedSpec> removedSpecs = new TreeMap<>();
+
+  private HistoryRows(Applied applied) {
+    this.applied = applied;
+    for (ClusterEvent event : applied.events()) {
+      if (event.ref().kind() == ObjectKind.RETAINED_SPEC && event.after().isEmpty()) {
+        event
+            .before()
+            .map(RetainedSpec.class::cast)
+            .ifPresent(spec -> removedSpecs.put(spec.key(), spec));
+      }
+    }
+  }
+
+  /**
+   * The rows of one entry, in its order.
+   *
+   * @param seenAt the time for an entry that does not say when it was decided
+   */
+  public static List<HistoryRow> of(HistoryLine line, Applied applied, Instant seenAt) {
+    return new HistoryRows(applied).rows(line, applied.decidedAt().orElse(seenAt));
+  }
+
+  private List<HistoryRow> rows(HistoryLine line, Instant time) {
+    Instant at = time.truncatedTo(ChronoUnit.MICROS);
+    List<HistoryRow> rows = new ArrayList<>();
+    int position = 0;
+    for (ClusterEvent event : applied.events()) {
+      HistoryKey key = HistoryKey.of(line, event.index(), position++);
+      facts(event).map(facts -> row(key, at, event, facts)).ifPresent(rows::add);
+    }
+    return rows;
+  }
+
+  private static HistoryRow row(
+      HistoryKey key, Instant at, ClusterEvent event, HistoryFacts facts) {
+    return new HistoryRow(
+        key, at, event.by(), type(event.ref().kind()), action(event), event.ref().key(), facts);
+  }
+
+  private static String type(ObjectKind kind) {
+    return switch (kind) {
+      case CLUSTER -> "swarm";
+      case NODE -> "node";
+      case NETWORK -> "network";
+      case SECRET -> "secret";
+      case CONFIG -> "config";
+      case VOLUME -> "volume";
+      case SERVICE, RETAINED_SPEC -> "service";
+      case TASK -> "task";
+      case CONSOLE_SESSION -> "session";
+      case STACK_REVISION -> "stack";
+    };
+  }
+
+  private static String action(ClusterEvent event) {
+    if (event.before().isEmpty()) {
+      return "create";
+    }
+    return event.after().isEmpty() ? "remove" : "update";
+  }
+
+  private Optional<HistoryFacts> facts(ClusterEvent event) {
+    Optional<StoredObject> shown = event.after().or(event::before);
+    if (shown.isEmpty()) {
+      return Optional.empty();
+    }
+    StoredObject object = shown.get();
+    if (object instanceof Task task) {
+      return task(task, before(event, Task.class));
+    } else if (object instanceof Service service) {
+      return service(service, before(event, Service.class));
+    } else if (object instanceof Node node) {
+      return node(node, before(event, Node.class));
+    } else if (object instanceof Cluster cluster) {
+      return cluster(cluster, before(event, Cluster.class));
+    } else if (object instanceof Secret secret) {
+      return Optional.of(payload(secret, before(event, Secret.class)));
+    } else if (object instanceof Config config) {
+      return Optional.of(payload(config, before(event, Config.class)));
+    } else if (object instanceof Network network) {
+      return Optional.of(
+          HistoryFacts.named(network.name())
+              .withMessage(
+                  Overlay.of(network)
+                      .map(
+                          overlay ->
+                              overlay.pools().configs().stream()
+                                  .flatMap(pool -> pool.subnet().stream())
+                                  .collect(Collectors.joining(", ", "subnet ", "")))
+                      .orElse("")));
+    } else if (object instanceof Volume volume) {
+      return Optional.of(volume(volume))
+          .filter(
+              now ->
+                  !before(event, Volume.class).map(HistoryRows::volume).equals(Optional.of(now)));
+    } else if (object instanceof StackRevision revision) {
+      RevisionSummary made = revision.summary();
+      return Optional.of(
+              HistoryFacts.named(revision.stack())
+                  .withState(made.origin().apiName())
+                  .withMessage(
+                      "revision "
+                          + made.number()
+                          + made.target().map(old -> ", as " + old + " was").orElse("")))
+          .filter(any -> event.before().isEmpty() && made.origin() != RevisionSummary.Origin.FOUND);
+    } else if (object instanceof ConsoleSession session) {
+      return Optional.of(
+          HistoryFacts.named(session.name())
+              .withState(session.isOpened() ? "opened" : "link")
+              .withMessage(
+                  session.role().apiName()
+                      + " until "
+                      + session
+                          .createdAt()
+                          .plus(session.lifetime())
+                          .truncatedTo(ChronoUnit.SECONDS)));
+    }
+    return Optional.empty(); // a retained spec: the service's row has told it
+  }
+
+  private static HistoryFacts volume(Volume volume) {
+    int nodes = volume.publications().size();
+    return HistoryFacts.named(volume.name())
+        .withState(
+            volume.bookkeeping().pendingDelete()
+                ? "removing"
+                : volume.spec().availability().orElse(""))
+        .withMessage("on " + nodes + " " + Words.plural(nodes, "node"));
+  }
+
+  /** What an update changed; empty of something that was created or removed. */
+  private static <T> Optional<T> before(ClusterEvent event, Class<T> type) {
+    return event.after().isEmpty() ? Optional.empty() : event.before().map(type::cast);
+  }
+
+  private static <T extends PayloadObject<T>> HistoryFacts payload(T payload, Optional<T> before) {
+    boolean replaced =
+        payload.isSuperseded() && before.filter(old -> !old.isSuperseded()).isPresent();
+    return HistoryFacts.named(payload.name()).withChanged(replaced ? ChangedPart.REPLACED : "");
+  }
+
+  private Optional<HistoryFacts> task(Task task, Optional<Task> before) {
+    Optional<RetainedSpec> spec = specOf(task);
+    HistoryFacts now = seen(task, spec);
+    boolean changed = before.isEmpty() || !seen(before.get(), spec).equals(now);
+    boolean worthIt = before.isEmpty() || !isOnItsWay(task) || isAsked(before.get(), task);
+    return Optional.of(now).filter(facts -> changed && worthIt);
+  }
+
+  /**
+   * Between being given to a node and running there nothing is worth a row but a change of plan.
+   */
+  private static boolean isOnItsWay(Task task) {
+    return task.state().isAfter(TaskState.ASSIGNED)
+        && task.state().isBefore(TaskState.RUNNING)
+        && task.status().err().filter(text -> !text.isEmpty()).isEmpty();
+  }
+
+  private static boolean isAsked(Task before, Task task) {
+    return before.desiredState() != task.desiredState() || !before.nodeId().equals(task.nodeId());
+  }
+
+  private Optional<RetainedSpec> specOf(Task task) {
+    return applied
+        .state()
+        .specWithDefaultsOf(task)
+        .or(
+            () ->
+                task.serviceId()
+                    .map(id -> RetainedSpec.key(id, task.bookkeeping().specVersion()))
+                    .map(removedSpecs::get));
+  }
+
+  private static HistoryFacts seen(Task task, Optional<RetainedSpec> spec) {
+    Optional<String> node = task.nodeId().map(NodeId::value);
+    String slot = task.slot() > 0 ? Long.toString(task.slot()) : node.orElse("");
+    return HistoryFacts.named(spec.map(s -> s.serviceName() + "." + slot).orElse(slot))
+        .withTask(task.serviceId().map(ServiceId::value), task.slot(), node)
+        .withState(task.state().apiName())
+        .withDesiredState(task.desiredState().apiName())
+        .withImage(spec.flatMap(s -> image(s.taskTemplate())))
+        .withChanged(TaskRow.failuresOf(task))
+        .withMessage(message(task, spec));
+  }
+
+  private static String message(Task task, Optional<RetainedSpec> spec) {
+    List<String> words = new ArrayList<>();
+    task.status().message().filter(text -> !text.isEmpty()).ifPresent(words::add);
+    task.status()
+        .err()
+        .filter(text -> !text.isEmpty())
+        .map(CheckOutput::without)
+        .map(text -> spec.map(known -> TaskErrors.hidden(task, text, known)).orElse(text))
+        .ifPresent(words::add);
+    task.status()
+        .containerStatus()
+        .filter(container -> task.state().isTerminal() && container.exitCode() != 0)
+        .ifPresent(container -> words.add("exit code " + container.exitCode()));
+    return TaskErrors.unquoted(String.join(": ", words));
+  }
+
+  private static Optional<String> image(TaskSpec spec) {
+    return spec.containerSpec().flatMap(ContainerSpec::image);
+  }
+
+  private static Optional<HistoryFacts> service(Service service, Optional<Service> before) {
+    String changed = before.map(b -> SpecWords.service(b.spec(), service.spec())).orElse("");
+    HistoryFacts facts =
+        HistoryFacts.named(service.name())
+            .withImage(image(service.spec().taskTemplateOrEmpty()))
+            .withChanged(changed);
+    Optional<UpdateStatus> update = service.updateStatus();
+    if (update.isPresent()) {
+      facts =
+          facts
+              .withState(update.get().state().apiName())
+              .withMessage(TaskErrors.withoutTemplates(update.get().message()));
+    }
+    List<String> acts = before.map(b -> PolicyActs.between(b, service)).orElse(List.of());
+    if (!acts.isEmpty()) {
+      facts = facts.withMessage(TaskErrors.withoutTemplates(String.join("; ", acts)));
+    }
+    boolean seen =
+        before.isEmpty()
+            || !changed.isEmpty()
+            || !acts.isEmpty()
+            || !before.get().updateStatus().equals(service.updateStatus());
+    return Optional.of(facts).filter(f -> seen);
+  }
+
+  private static Optional<HistoryFacts> node(Node node, Optional<Node> before) {
+    String changed = before.map(b -> SpecWords.node(b.spec(), node.spec())).orElse("");
+    Optional<String> sweep = before.flatMap(b -> PolicyActs.sweep(b, node));
+    boolean seen =
+        before.isEmpty()
+            || sweep.isPresent()
+            || !changed.isEmpty()
+            || !before.get().status().equals(node.status())
+            || before.get().role() != node.role();
+    return Optional.of(
+            HistoryFacts.named(node.hostname())
+                .withState(node.status().state().apiName())
+                .withChanged(changed)
+                .withMessage(sweep.or(node.status()::message).orElse("")))
+        .filter(f -> seen);
+  }
+
+  private static Optional<HistoryFacts> cluster(Cluster cluster, Optional<Cluster> before) {
+    String changed = before.map(b -> changed(b, cluster)).orElse("");
+    return Optional.of(HistoryFacts.named(cluster.spec().name().orElse("")).withChanged(changed))
+        .filter(f -> before.isEmpty() || !changed.isEmpty());
+  }
+
+  private static String changed(Cluster before, Cluster after) {
+    List<String> words = new ArrayList<>();
+    words.add(SpecWords.cluster(before.spec(), after.spec()));
+    Cluster.Bookkeeping old = before.bookkeeping();
+    Cluster.Bookkeeping now = after.bookkeeping();
+    words.add(old.workerToken().equals(now.workerToken()) ? "" : "worker join token");
+    words.add(old.managerToken().equals(now.managerToken()) ? "" : "manager join token");
+    words.add(old.unlockKey().equals(now.unlockKey()) ? "" : "unlock key");
+    words.add(old.caCertPem().equals(now.caCertPem()) ? "" : "CA certificate");
+    if (!old.signerCertPem().equals(now.signerCertPem())) {
+      words.add("root rotation begun");
+    } else if (before.rootRotationInProgress() && !after.rootRotationInProgress()) {
+      words.add("root rotation ended");
+    }
+    words.add(old.settings().equals(now.settings()) ? "" : "settings");
+    if (now.backedUpAt().isPresent() && !now.backedUpAt().equals(old.backedUpAt())) {
+      words.add(BACKED_UP);
+    }
+    if (old.restoration().filter(begun -> begun.restoredAt().isEmpty()).isPresent()) {
+      now.restoration()
+          .filter(done -> done.restoredAt().isPresent())
+          .ifPresent(
+              done ->
+                  words.add(
+                      RESTORED + done.takenAt() + (done.rehearsal() ? ", as a rehearsal" : "")));
+    }
+    List<RemoteClient> known = old.clients().stream().map(RemoteClient::withoutRoot).toList();
+    now.clients().stream()
+        .filter(client -> !known.contains(client.withoutRoot()))
+        .forEach(
+            client ->
+                words.add("client " + client.name() + (client.revoked() ? " revoked" : " added")));
+    words.removeIf(String::isEmpty);
+    return String.join(", ", words);
+  }
+}

@@ -1,0 +1,64 @@
+package dev.waggle.manager.core.reading.history;
+
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.node.RemovedImages;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Schedule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What the history says of a change that policies have made to a service or a node. */
+final class PolicyActs {
+  private PolicyActs() {}
+
+  static List<String> between(Service before, Service after) {
+    List<String> acts = new ArrayList<>();
+    after
+        .cron()
+        .ifPresent(
+            cron -> {
+              Schedule schedule = after.policies().cron().orElseThrow();
+              List<CronState.Past> known = before.cron().map(CronState::past).orElse(List.of());
+              cron.past().stream()
+                  .filter(past -> !known.contains(past))
+                  .forEach(past -> acts.add(past.text(schedule)));
+              cron.run()
+                  .filter(any -> !before.jobStatus().equals(after.jobStatus()))
+                  .ifPresent(run -> acts.add("the run of " + schedule.show(run.due()) + " began"));
+            });
+    after.endedMoves().stream()
+        .filter(move -> !before.endedMoves().contains(move))
+        .forEach(move -> acts.add(move.text()));
+    after.stepSince(before).ifPresent(step -> acts.add(step.text()));
+    if (before.isBeyondMax() != after.isBeyondMax() && before.spec().equals(after.spec())) {
+      acts.add(
+          after.isBeyondMax()
+              ? "it needs more replicas than its maximum"
+              : "its maximum of replicas is enough again");
+    }
+    if (before.hold().isPresent()
+        && after.hold().isEmpty()
+        && before.spec().equals(after.spec())
+        && acts.isEmpty()) {
+      acts.add("its dependencies are ready");
+    }
+    return acts;
+  }
+
+  static Optional<String> sweep(Node before, Node after) {
+    RemovedImages known = before.bookkeeping().removedImages().orElse(RemovedImages.NONE);
+    return after
+        .bookkeeping()
+        .removedImages()
+        .filter(total -> !total.equals(known))
+        .map(total -> total.since(known))
+        .map(
+            sweep ->
+                "removed %s (%s)"
+                    .formatted(
+                        Words.count(sweep.count(), "unused image"), Words.bytes(sweep.bytes())));
+  }
+}

@@ -1,0 +1,66 @@
+package dev.waggle.manager.core.reading.history;
+
+import dev.waggle.model.policy.Label;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What a row tells of policies: the texts of {@link PolicyActs} and of their statuses, read back.
+ */
+public record PolicyRow(HistoryRow row) {
+  /** Begins the status of a service or task that start order holds. The dependency follows. */
+  public static final String WAITS = "waits for ";
+
+  private static final Pattern OF_CRON = Pattern.compile("the run of |(no )?next run|runs only ");
+  private static final Pattern BEGAN = Pattern.compile("the run of \\S+ \\S+ \\S+ began$");
+  private static final Pattern FAILED = Pattern.compile("the run of \\S+ \\S+ \\S+ failed: (.*)");
+  private static final Pattern SETBACK =
+      Pattern.compile("^called off | (failed|was skipped|was missed): ");
+
+  public static boolean isWait(String status) {
+    return status.startsWith(WAITS);
+  }
+
+  public String message() {
+    return row.facts().message().orElse("");
+  }
+
+  public boolean isBy(Label policy) {
+    return row.by().filter(policy.key()::equals).isPresent();
+  }
+
+  public boolean isByPolicy() {
+    return row.by().filter(Label::isKey).isPresent();
+  }
+
+  public boolean isOfCron() {
+    return OF_CRON.matcher(message()).lookingAt();
+  }
+
+  public boolean beginsRun() {
+    return isOfCron() && BEGAN.matcher(message()).find();
+  }
+
+  /** Of a job with a schedule. Only during a run do its rows tell of anything else. */
+  public boolean isDuringRun() {
+    return !isOfCron() || beginsRun() || message().endsWith(" under way");
+  }
+
+  /** Why the last run failed. */
+  public Optional<String> failure() {
+    return FAILED.matcher(message()).results().findFirst().map(found -> found.group(1));
+  }
+
+  public boolean isSetback() {
+    return isByPolicy() && SETBACK.matcher(message()).find();
+  }
+
+  public boolean beginsMove() {
+    return row.isCreation() && row.type().equals("task") && isBy(Label.REBALANCE);
+  }
+
+  /** A pin or a clean-up. A node may also get a pin in the entry in which it goes Down. */
+  public boolean leavesNodeAsItWas() {
+    return isByPolicy() && !row.facts().state().equals(Optional.of("down"));
+  }
+}

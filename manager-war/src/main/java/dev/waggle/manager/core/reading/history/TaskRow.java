@@ -1,0 +1,85 @@
+package dev.waggle.manager.core.reading.history;
+
+import dev.waggle.manager.core.deciders.schedule.Scheduler;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.Failures;
+import dev.waggle.model.task.TaskState;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A row of a task, with its texts read back. */
+public record TaskRow(HistoryRow row) {
+  private static final Pattern EXIT_CODE = Pattern.compile("(^|: )exit code -?\\d+$");
+
+  private static final Pattern FAILURES =
+      Pattern.compile("after (\\d{1,18}) failures? since (\\S+)");
+  private static final String RECOVERED = "recovered";
+
+  /** What a row notes of the failures before a task, so that the past is judged as it was then. */
+  static String failuresOf(Task task) {
+    return task.bookkeeping()
+        .failures()
+        .filter(any -> task.desiredState().isBefore(TaskState.SHUTDOWN))
+        .map(
+            row ->
+                row.recovered()
+                    ? RECOVERED
+                    : "after " + Words.count(row.count(), "failure") + " since " + row.since())
+        .orElse("");
+  }
+
+  /** The same read back. A later row ends them, or time: an older leader writes no such row. */
+  public Optional<Failures> failures(Instant at) {
+    Instant steady = row.at().plusMillis(Failures.LONGEST_STEADY_MILLIS);
+    return row.facts()
+        .changed()
+        .filter(any -> state() != TaskState.RUNNING || at.isBefore(steady))
+        .map(FAILURES::matcher)
+        .filter(Matcher::matches)
+        .map(
+            found ->
+                new Failures(
+                    Long.parseLong(found.group(1)),
+                    Instant.parse(found.group(2)),
+                    "",
+                    Long.MAX_VALUE / 2,
+                    false));
+  }
+
+  public boolean hasRecovered() {
+    return row.facts().changed().equals(Optional.of(RECOVERED));
+  }
+
+  public TaskState state() {
+    return row.facts().state().flatMap(TaskState::fromApi).orElse(TaskState.NEW);
+  }
+
+  public TaskState desired() {
+    return row.facts().desiredState().flatMap(TaskState::fromApi).orElse(TaskState.RUNNING);
+  }
+
+  /** Whether nobody had told it to stop. */
+  public boolean isWanted() {
+    return desired().isBefore(TaskState.SHUTDOWN) && !row.isRemoval();
+  }
+
+  /** Whether start order kept it from the scheduler. */
+  public boolean isHeld() {
+    return state().isBefore(TaskState.ASSIGNED)
+        && row.facts().message().orElse("").startsWith(Scheduler.HELD);
+  }
+
+  public boolean hasFailed() {
+    return state() == TaskState.FAILED || state() == TaskState.REJECTED;
+  }
+
+  /** The message is the task's status message, then its error, then its exit code. */
+  public Optional<String> error() {
+    String text = EXIT_CODE.matcher(row.facts().message().orElse("")).replaceFirst("");
+    int colon = text.indexOf(": ");
+    return colon < 0 ? Optional.empty() : Optional.of(text.substring(colon + 2));
+  }
+}

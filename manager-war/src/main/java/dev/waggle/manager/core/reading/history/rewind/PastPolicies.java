@@ -1,0 +1,50 @@
+package dev.waggle.manager.core.reading.history.rewind;
+
+import dev.waggle.manager.core.reading.history.PolicyRow;
+import dev.waggle.manager.core.reading.history.TaskRow;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.object.service.PolicyState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** As much of a service's policies at an earlier moment as its health depends on. */
+final class PastPolicies {
+  private PastPolicies() {}
+
+  static Optional<PolicyState> of(Service today, Trace trace) {
+    Optional<PolicyRow> then = trace.then().map(PolicyRow::new);
+    boolean scheduled =
+        then.filter(PolicyRow::isOfCron).isPresent()
+            || (today.cron().isPresent() && !trace.otherParts().contains("labels"));
+    return Optional.of(
+            PolicyState.over(0)
+                .withPolicies(today.policies())
+                .withCron(scheduled ? Optional.of(cron(then)) : Optional.empty()))
+        .filter(any -> scheduled || today.policies().pinned());
+  }
+
+  private static CronState cron(Optional<PolicyRow> then) {
+    Instant at = then.map(last -> last.row().at()).orElse(Instant.EPOCH);
+    return new CronState(
+        at,
+        Optional.empty(),
+        then.filter(PolicyRow::isDuringRun)
+            .map(any -> new CronState.Run(at, false, List.of(), false)),
+        then
+            .flatMap(PolicyRow::failure)
+            .map(why -> new CronState.Past(at, at, CronState.Result.FAILED, why))
+            .stream()
+            .toList(),
+        Optional.empty());
+  }
+
+  /** Rows do not name a task's run, and the completed tasks of earlier runs stay wanted. */
+  static boolean isOfEarlierRun(Service job, TaskRow task) {
+    return task.state().isTerminal()
+        && job.cron()
+            .filter(cron -> task.row().isRemoval() || task.row().at().isBefore(cron.countedTo()))
+            .isPresent();
+  }
+}

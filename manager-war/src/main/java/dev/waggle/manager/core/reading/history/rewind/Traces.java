@@ -1,0 +1,151 @@
+package dev.waggle.manager.core.reading.history.rewind;
+
+import dev.waggle.manager.core.reading.history.HistoryRow;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.manager.core.state.ObjectRef;
+import dev.waggle.manager.core.state.Rejection;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What has changed since a moment, read from now backwards. It reads on behind the moment until it
+ * has the last earlier row of each changed object. An object that was created since is forgotten at
+ * its first row, so memory is bounded by the objects that existed at one time.
+ */
+public final class Traces {
+  /** Twice what a history holds by default. */
+  public static final int MOST_ROWS = 200_000;
+
+  private static final Map<String, ObjectKind> KINDS =
+      Map.of(
+          "node", ObjectKind.NODE,
+          "network", ObjectKind.NETWORK,
+          "secret", ObjectKind.SECRET,
+          "config", ObjectKind.CONFIG,
+          "service", ObjectKind.SERVICE,
+          "task", ObjectKind.TASK);
+
+  private final ClusterState now;
+  private final Instant at;
+  private final Map<ObjectRef, Trace> changed = new LinkedHashMap<>();
+  private final List<ObjectRef> created = new ArrayList<>();
+  private Optional<Instant> oldest = Optional.empty();
+  private boolean reached;
+  private boolean gapSince;
+  private int rowsSince;
+  private int unresolved;
+
+  private Traces(ClusterState now, Instant at) {
+    this.now = now;
+    this.at = at;
+  }
+
+  /**
+   * Reads as far as it must.
+   *
+   * @param newestFirst the rows up to the last entry of {@code now}
+   */
+  public static Traces read(ClusterState now, Instant at, Iterator<HistoryRow> newestFirst) {
+    Traces traces = new Traces(now, at);
+    boolean more = true;
+    for (int read = 0; more && read < MOST_ROWS && newestFirst.hasNext(); read++) {
+      more = traces.take(newestFirst.next());
+    }
+    return traces;
+  }
+
+  /** The order of the log counts: the clocks of two leaders need not agree. */
+  private boolean take(HistoryRow row) {
+    oldest = Optional.of(row.at());
+    if (!reached && row.at().isAfter(at)) {
+      since(row);
+      return true;
+    }
+    if (!reached) {
+      reached = true;
+      unresolved = changed.size();
+    }
+    if (ref(row).map(changed::get).filter(trace -> trace.until(row)).isPresent()) {
+      unresolved--;
+    }
+    // A row from before a gap need not be the object's last.
+    return unresolved > 0 && !row.type().equals(HistoryRow.GAP_TYPE);
+  }
+
+  private void since(HistoryRow row) {
+    rowsSince++;
+    gapSince |= row.type().equals(HistoryRow.GAP_TYPE);
+    ref(row)
+        .ifPresent(
+            ref -> {
+              if (row.isCreation()) {
+                changed.remove(ref);
+                now.find(ref).ifPresent(any -> created.add(ref));
+              } else {
+                changed.computeIfAbsent(ref, any -> new Trace(row)).since(row);
+              }
+            });
+  }
+
+  private static Optional<ObjectRef> ref(HistoryRow row) {
+    return Optional.ofNullable(KINDS.get(row.type())).map(kind -> new ObjectRef(kind, row.id()));
+  }
+
+  /** Why the moment cannot be shown, if the history does not reach it. */
+  Optional<Rejection> refusal() {
+    if (reached) {
+      return Optional.empty();
+    }
+    if (oldest.isEmpty()) {
+      return Optional.of(
+          Rejection.badParameter("this manager has no history yet: use another manager"));
+    }
+    String first =
+        oldest.get().minusNanos(1).truncatedTo(ChronoUnit.SECONDS).plusSeconds(1).toString();
+    return Optional.of(
+        Rejection.badParameter(
+            rowsSince == MOST_ROWS
+                ? "more than "
+                    + MOST_ROWS
+                    + " changes have happened since then: use "
+                    + first
+                    + " or later"
+                : "the history of this manager begins at " + first + ": use a later time"));
+  }
+
+  /** Those of a kind that existed at the moment and have changed since. */
+  List<Trace> of(ObjectKind kind) {
+    return changed.entrySet().stream()
+        .filter(one -> one.getKey().kind() == kind)
+        .map(Map.Entry::getValue)
+        .toList();
+  }
+
+  /** What exists now and did not then. */
+  List<ObjectRef> created() {
+    return created;
+  }
+
+  ClusterState now() {
+    return now;
+  }
+
+  Instant at() {
+    return at;
+  }
+
+  boolean hasGapSince() {
+    return gapSince;
+  }
+
+  boolean isAnythingSince() {
+    return rowsSince > 0;
+  }
+}

@@ -1,0 +1,55 @@
+package dev.waggle.manager.core.reading.history.timeline;
+
+import dev.waggle.manager.core.reading.history.ChangedPart;
+import dev.waggle.manager.core.reading.history.PolicyRow;
+import dev.waggle.model.policy.Label;
+import java.util.List;
+import java.util.Optional;
+
+/** The sentences for what policies have done. Each is empty for any other row. */
+final class PolicySentences {
+  private PolicySentences() {}
+
+  /** Of a row in which no client changes the spec. */
+  static Optional<String> service(PolicyRow act, String name) {
+    String message = act.message();
+    if (PolicyRow.isWait(message)) {
+      return Optional.of(name + " " + message);
+    }
+    if (act.isBy(Label.REBALANCE)) {
+      return Optional.of("Rebalancing " + message);
+    }
+    return Optional.of(name + (message.isEmpty() ? " is no longer paused" : ": " + message))
+        .filter(any -> act.isByPolicy() || act.isOfCron());
+  }
+
+  static Optional<String> task(PolicyRow act, NodeNameIndex names) {
+    return act.row()
+        .facts()
+        .nodeId()
+        .filter(any -> act.beginsMove())
+        .map(
+            node ->
+                "Rebalancing began to move %s to %s, to spread the tasks evenly"
+                    .formatted(NodeNameIndex.task(act.row()), names.of(node)));
+  }
+
+  static Optional<String> node(PolicyRow act, String name) {
+    if (!act.isBy(Label.VOLUMES)) {
+      return Optional.of(name + " " + act.message()).filter(any -> act.isBy(Label.CLEANUP));
+    }
+    List<String> volumes =
+        ChangedPart.of(act.row()).stream()
+            .map(ChangedPart::name)
+            .filter(part -> part.startsWith(ChangedPart.PINNED))
+            .map(part -> part.substring(ChangedPart.PINNED.length()))
+            .toList();
+    return Optional.of(
+        (volumes.size() == 1
+                ? "Volume " + volumes.get(0) + " was"
+                : "Volumes " + String.join(", ", volumes) + " were")
+            + " pinned to "
+            + name
+            + (act.leavesNodeAsItWas() ? "" : ", which is Down"));
+  }
+}

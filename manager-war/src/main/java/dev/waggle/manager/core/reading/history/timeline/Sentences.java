@@ -1,0 +1,209 @@
+package dev.waggle.manager.core.reading.history.timeline;
+
+import dev.waggle.manager.core.reading.history.ChangedPart;
+import dev.waggle.manager.core.reading.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.HistoryRows;
+import dev.waggle.manager.core.reading.history.PolicyRow;
+import dev.waggle.manager.core.reading.history.TaskRow;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.task.ExitWords;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** One row as one sentence. It holds no time: the reader has that beside it. */
+record Sentences(NodeNameIndex names) {
+  private static final int SHORT_DIGEST = "@sha256:".length() + 12;
+
+  String of(HistoryRow row) {
+    String name = row.facts().name().filter(text -> !text.isEmpty()).orElse(row.id());
+    return switch (row.type()) {
+      case HistoryRow.GAP_TYPE -> "The history has a gap" + because(row.facts().message());
+      case "task" ->
+          PolicySentences.task(new PolicyRow(row), names)
+              .orElseGet(() -> new Move(new TaskRow(row)).line(names));
+      case "service" -> service(row, name);
+      case "node" ->
+          PolicySentences.node(new PolicyRow(row), names.of(row.id()))
+              .orElseGet(() -> node(row, names.of(row.id())));
+      case "session" -> session(row, name);
+      case "stack" ->
+          did(
+                  row,
+                  row.facts().state().equals(Optional.of("rollback")) ? "rolled back" : "deployed",
+                  "stack " + name)
+              + because(row.facts().message());
+      case "swarm" -> swarm(row);
+      default -> did(row, verb(row), row.type() + " " + name) + because(row.facts().message());
+    };
+  }
+
+  /** Whether the row tells of something that went wrong. */
+  static boolean isTrouble(HistoryRow row) {
+    String state = row.facts().state().orElse("");
+    boolean ownDoing = !row.wasAsked() && !row.isRemoval();
+    return switch (row.type()) {
+      case "node" ->
+          ownDoing
+              && state.equals("down")
+              && (row.facts().changed().isEmpty() || new PolicyRow(row).isByPolicy());
+      case "service" ->
+          ownDoing
+              && (state.endsWith("paused")
+                  || state.equals("rollback_started")
+                  || new PolicyRow(row).isSetback());
+      default -> false;
+    };
+  }
+
+  private String swarm(HistoryRow row) {
+    String changed = row.facts().changed().orElse("");
+    if (changed.equals(HistoryRows.BACKED_UP)) {
+      return did(row, "backed up", "the swarm");
+    }
+    return changed.startsWith(HistoryRows.RESTORED)
+        ? did(row, "restored", "the swarm")
+            + " from the backup of "
+            + changed.substring(HistoryRows.RESTORED.length())
+        : did(row, verb(row), "the swarm") + parts(row);
+  }
+
+  private String service(HistoryRow row, String name) {
+    if (row.isCreation() || row.isRemoval()) {
+      return did(row, verb(row), "service " + name);
+    }
+    List<ChangedPart> parts = ChangedPart.of(row);
+    String state = row.facts().state().orElse("");
+    PolicyRow act = new PolicyRow(row);
+    Optional<String> ofPolicy = PolicySentences.service(act, name);
+    if ((parts.isEmpty() || act.isBy(Label.AUTOSCALE)) && ofPolicy.isPresent()) {
+      return ExitWords.plain(ofPolicy.get());
+    }
+    if (parts.isEmpty() && !state.isEmpty()) {
+      return progress(row, name, state);
+    }
+    if (act.isBy(Label.DEPENDS_ON) && state.startsWith("rollback")) {
+      return "Service " + name + " was rolled back because a dependency failed";
+    }
+    if (state.equals("rollback_started")) {
+      return did(row, "rolled back", name, "service " + name)
+          + (row.wasAsked() ? parts(row) : cause(row));
+    }
+    if (parts.size() == 1 && parts.get(0).name().equals(ChangedPart.REPLICAS)) {
+      return did(row, "scaled", name, "service " + name) + " " + values(parts.get(0));
+    }
+    return parts.size() == 1 && parts.get(0).name().equals("force update")
+        ? did(row, act.beginsRun() ? "started a run of" : "restarted", name, "service " + name)
+        : did(row, "updated", name, "service " + name) + parts(row);
+  }
+
+  private static String progress(HistoryRow row, String name, String state) {
+    String what = (state.startsWith("rollback") ? "The rollback of " : "The update of ") + name;
+    if (state.endsWith("paused")) {
+      return what + " paused" + cause(row);
+    }
+    return what + (state.endsWith("completed") ? " completed" : " began");
+  }
+
+  /** Docker's message is "update paused due to failure or early termination of task ID". */
+  private static String cause(HistoryRow row) {
+    Optional<String> message = row.facts().message();
+    return because(message.map(text -> text.replaceFirst("^.*? due to ", "")));
+  }
+
+  private String node(HistoryRow row, String name) {
+    if (row.isCreation()) {
+      return name + " joined the swarm";
+    }
+    if (row.isRemoval()) {
+      return did(row, "removed", "node " + name);
+    }
+    List<ChangedPart> parts = ChangedPart.of(row);
+    if (parts.isEmpty()) {
+      String state = row.facts().state().orElse("unknown");
+      return name
+          + " is "
+          + capital(state)
+          + because(row.facts().message().map(text -> text.replace("heartbeat failure: ", "")));
+    }
+    String verb =
+        switch (parts.size() == 1 ? parts.get(0).to().orElse("") : "") {
+          case "drain" -> "drained";
+          case "pause" -> "paused";
+          case "active" -> "activated";
+          case "manager" -> "promoted";
+          case "worker" -> "demoted";
+          default -> "";
+        };
+    return verb.isEmpty()
+        ? did(row, "updated", "node " + name) + parts(row)
+        : did(row, verb, name, "node " + name);
+  }
+
+  /** The message is the role, and when the session expires. */
+  private String session(HistoryRow row, String name) {
+    boolean opened = row.facts().state().equals(Optional.of("opened"));
+    if (row.isRemoval()) {
+      return did(
+          row, "closed", (opened ? "the console session of " : "the console link for ") + name);
+    }
+    String role = row.facts().message().orElse("").replaceFirst(" until .*", "");
+    return opened
+        ? name + " signed in to the console as " + role
+        : did(row, "created", "a console link for " + name) + " as " + role;
+  }
+
+  private static String verb(HistoryRow row) {
+    if (row.isCreation()) {
+      return "created";
+    }
+    if (row.isRemoval()) {
+      return "removed";
+    }
+    return ChangedPart.isReplacement(row) ? "replaced" : "updated";
+  }
+
+  private String did(HistoryRow row, String verb, String object) {
+    return did(row, verb, object, object);
+  }
+
+  /** Without anybody who asked for it, the object is the subject. */
+  private String did(HistoryRow row, String verb, String object, String asSubject) {
+    return names
+        .subject(row)
+        .map(who -> who + " " + verb + " " + object)
+        .orElseGet(() -> capital(asSubject) + " was " + verb);
+  }
+
+  private static String parts(HistoryRow row) {
+    String parts =
+        ChangedPart.of(row).stream()
+            .map(part -> part.from().isEmpty() ? part.name() : part.name() + " " + values(part))
+            .collect(Collectors.joining(", "));
+    return because(Optional.of(parts));
+  }
+
+  /** An image's digest is shown only where nothing else differs. */
+  private static String values(ChangedPart part) {
+    String from = part.from().orElse("");
+    String to = part.to().orElse("");
+    int digest = cut(from, 0).equals(cut(to, 0)) ? SHORT_DIGEST : 0;
+    return cut(from, digest) + " → " + cut(to, digest);
+  }
+
+  private static String cut(String image, int ofDigest) {
+    int at = image.indexOf('@');
+    return at <= 0 ? image : image.substring(0, Math.min(image.length(), at + ofDigest));
+  }
+
+  static String because(Optional<String> why) {
+    return why.filter(text -> !text.isEmpty()).map(text -> ": " + ExitWords.plain(text)).orElse("");
+  }
+
+  private static String capital(String text) {
+    return text.isEmpty()
+        ? text
+        : text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
+  }
+}

@@ -1,0 +1,48 @@
+package dev.waggle.manager.core.reading.lists;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.lookup.TaskNames;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Task;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds tasks by what a client calls their containers. */
+public final class ContainerLookup {
+  /**
+   * Among thousands of containers some id begins with "db" or "cafe", and who says that means a
+   * name.
+   */
+  private static final Pattern ID_PREFIX = Pattern.compile("[0-9a-f]{6,64}");
+
+  private ContainerLookup() {}
+
+  /**
+   * The tasks on nodes whose container has this name, or an id that begins so. For an id it looks
+   * at every task.
+   */
+  public static List<Task> tasksOf(ClusterState state, String reference) {
+    Stream<Task> found =
+        ID_PREFIX.matcher(reference).matches()
+            ? state.tasks().stream().filter(task -> hasId(task, reference))
+            : named(state, reference.startsWith("/") ? reference.substring(1) : reference).stream();
+    return found.filter(task -> task.nodeId().isPresent()).toList();
+  }
+
+  private static boolean hasId(Task task, String prefix) {
+    return task.status()
+        .containerStatus()
+        .filter(it -> it.containerId().startsWith(prefix))
+        .isPresent();
+  }
+
+  private static Optional<Task> named(ClusterState state, String name) {
+    return Optional.of(name.substring(name.lastIndexOf('.') + 1))
+        .filter(Ids::isWellFormed)
+        .flatMap(id -> state.tasks().get(new TaskId(id)))
+        .filter(task -> TaskNames.of(state, task).equals(name));
+  }
+}

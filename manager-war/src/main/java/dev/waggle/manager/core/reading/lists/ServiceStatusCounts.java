@@ -1,0 +1,68 @@
+package dev.waggle.manager.core.reading.lists;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DesiredState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.service.JobStatus;
+import dev.waggle.model.object.service.ServiceStatus;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.task.TaskState;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The numbers of {@code docker service ls}. */
+public final class ServiceStatusCounts {
+  private ServiceStatusCounts() {}
+
+  /**
+   * Running counts what was seen to run, whatever is desired of it, on a node that is not Down;
+   * jobs count one iteration.
+   */
+  public static ServiceStatus of(ClusterState state, Service service) {
+    List<Task> tasks = new ArrayList<>();
+    long running = 0;
+    long completed = 0;
+    for (Task task : state.tasksOf(service.id())) {
+      if (counts(service, task)) {
+        tasks.add(task);
+        running += runs(state, task) ? 1 : 0;
+        completed += task.state() == TaskState.COMPLETE ? 1 : 0;
+      }
+    }
+    return new ServiceStatus(
+        running, desired(service.spec(), tasks), service.spec().isJob() ? completed : 0);
+  }
+
+  private static boolean counts(Service service, Task task) {
+    return !service.spec().isJob()
+        || task.jobIteration().equals(service.jobStatus().map(JobStatus::jobIteration));
+  }
+
+  private static long desired(ServiceSpec spec, List<Task> tasks) {
+    ServiceMode mode = spec.modeOrDefault();
+    if (mode instanceof ServiceMode.Replicated) {
+      return spec.replicas();
+    }
+    if (mode instanceof ServiceMode.ReplicatedJob job) {
+      return job.maxConcurrentOrDefault();
+    }
+    return tasks.stream()
+        .filter(ServiceStatusCounts::isStillWanted)
+        .map(Task::nodeId)
+        .distinct()
+        .count();
+  }
+
+  private static boolean runs(ClusterState state, Task task) {
+    return task.state() == TaskState.RUNNING
+        && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
+  }
+
+  /** Also one that is ready to follow another: its node is between two tasks. */
+  private static boolean isStillWanted(Task task) {
+    return DesiredState.isWanted(task) && !DesiredState.isReached(task);
+  }
+}

@@ -1,0 +1,35 @@
+package dev.waggle.manager.core.reading.lists;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.spec.service.TaskSpec;
+import java.util.Optional;
+
+/** Tasks as clients see them. */
+public final class TaskAnswers {
+  private TaskAnswers() {}
+
+  /** The task with the spec that it was made from, without the runtime, as Docker shows it. */
+  public static Task filled(ClusterState state, Task task) {
+    return filled(task, template(state, task));
+  }
+
+  /** All that {@link #filled} takes from the state. */
+  public static Optional<TaskSpec> template(ClusterState state, Task task) {
+    return state.specOf(task).map(RetainedSpec::taskTemplate);
+  }
+
+  /** The same as {@link #filled(ClusterState, Task)}, given the {@link #template}. */
+  public static Task filled(Task task, Optional<TaskSpec> template) {
+    return task.withSpec(template.map(TaskSpec::withoutRuntime).orElse(TaskSpec.EMPTY))
+        .withNetworksAttachments(
+            task.networksAttachments().map(all -> all.stream().map(TaskAnswers::shown).toList()));
+  }
+
+  /** Aliases and options are kept here for the agent. Clients find them in the spec. */
+  private static NetworkAttachment shown(NetworkAttachment on) {
+    return new NetworkAttachment(on.network(), on.addresses(), Optional.empty(), Optional.empty());
+  }
+}

@@ -1,0 +1,29 @@
+package dev.waggle.manager.core.reading.lists;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Volume;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The filters of {@code GET /volumes} for cluster volumes. Docker ignores them there, so that a
+ * script which removes what it has listed deletes them all.
+ */
+public final class VolumeList {
+  private VolumeList() {}
+
+  /** The host's engine has checked the filters. Nothing is dangling, because no prune takes it. */
+  public static List<Volume> of(ClusterState state, Map<String, List<String>> filters) {
+    FilteredList list = new FilteredList(filters);
+    return state.volumes().stream()
+        .filter(volume -> list.any("dangling", Set.of("0", "false")::contains))
+        .filter(volume -> list.any("name", regex -> BoundedMatch.finds(regex, volume.name())))
+        .filter(
+            volume ->
+                list.any(
+                    "driver", name -> List.of(name, name + ":latest").contains(volume.plugin())))
+        .filter(volume -> list.exactLabels("label", volume.bookkeeping().labels()))
+        .toList();
+  }
+}

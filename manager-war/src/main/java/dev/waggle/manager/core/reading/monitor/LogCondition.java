@@ -1,0 +1,61 @@
+package dev.waggle.manager.core.reading.monitor;
+
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.membership.raft.RaftStatus;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The condition of an open Raft log and of what depends on it.
+ *
+ * @param state this manager's copy
+ * @param shown on the leader, the node states that {@code docker node ls} shows instead of the
+ *     stored ones
+ * @param stall for how long the Raft thread or the control loop has not finished a step
+ * @param commits how long this manager's proposals took to commit
+ * @param failedProposals those that did not
+ */
+public record LogCondition(
+    RaftStatus status,
+    ClusterState state,
+    Map<NodeId, ShownStatus> shown,
+    Duration stall,
+    Durations commits,
+    long failedProposals,
+    LogSpace space) {
+  /** Both threads take a step at least once a second. */
+  private static final Duration HUNG = Duration.ofSeconds(30);
+
+  /**
+   * Why it does not run. A thread that hangs in an fsync reports nothing, so its silence counts.
+   */
+  Optional<String> failure() {
+    if (status.failure().isEmpty() && stall.compareTo(HUNG) >= 0) {
+      return Optional.of(
+          "the manager has made no progress for " + stall.toSeconds() + " s: check its disk");
+    }
+    return status.failure();
+  }
+
+  /** Why it has stopped, if nothing but a restart of the node opens it again. */
+  Optional<String> finalFailure() {
+    return status.failure().filter(why -> space != LogSpace.EXHAUSTED);
+  }
+
+  /** Voters that count for a quorum at this moment. One whose log is damaged does not. */
+  long reachable() {
+    return status.standing().stream().filter(id -> !status.lost().containsKey(id)).count();
+  }
+
+  /** A manager that is being added neither raises the quorum nor counts for it. */
+  int voters() {
+    return status.seated().size();
+  }
+
+  long quorumMargin() {
+    return reachable() - (voters() / 2 + 1);
+  }
+}

@@ -1,0 +1,110 @@
+package dev.waggle.manager.core.reading.monitor;
+
+import dev.waggle.manager.core.reading.usage.UsageQuery;
+import dev.waggle.manager.core.reading.usage.UsageView;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.UsageBook;
+import dev.waggle.model.usage.DiskUse;
+import dev.waggle.model.usage.Measure;
+import dev.waggle.model.usage.UsageAnswer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** What services and nodes use. Only the leader has these, and a missing figure has no sample. */
+public final class UsageMetrics {
+  private static final double NANO = 1e9;
+
+  private UsageMetrics() {}
+
+  public static List<Metric> of(ClusterState state, Figures known) {
+    UsageAnswer usage =
+        UsageView.of(
+            state,
+            known,
+            Instant.EPOCH,
+            new UsageQuery(
+                List.of(),
+                List.of(),
+                "",
+                List.of("services", "nodes"),
+                Optional.of(Measure.MEMORY),
+                UsageBook.MOST_HOURS));
+    Rows<UsageAnswer.ServiceUsage> services =
+        new Rows<>(usage.services(), one -> Map.of("service", one.name()));
+    // Two nodes may have one name.
+    Rows<UsageAnswer.NodeUsage> nodes =
+        new Rows<>(
+            usage.nodes(), one -> new TreeMap<>(Map.of("node", one.name(), "node_id", one.id())));
+    return List.of(
+        services.gauge(
+            "waggle_service_cpu_used_cores",
+            "Processors that its tasks use.",
+            one -> one.cpu().used()),
+        services.gauge(
+            "waggle_service_cpu_reserved_cores",
+            "Processors that its running tasks reserve.",
+            one -> one.cpu().reserved()),
+        services.gauge(
+            "waggle_service_cpu_limit_cores",
+            "Processors that its running tasks may use.",
+            one -> one.cpu().limit()),
+        services.gauge(
+            "waggle_service_memory_used_bytes",
+            "Memory that its tasks use, without inactive file cache.",
+            one -> one.memory().used()),
+        services.gauge(
+            "waggle_service_memory_reserved_bytes",
+            "Memory that its running tasks reserve.",
+            one -> one.memory().reserved()),
+        services.gauge(
+            "waggle_service_memory_limit_bytes",
+            "Memory that its running tasks may use.",
+            one -> one.memory().limit()),
+        services.gauge(
+            "waggle_service_tasks_unmeasured",
+            "Running tasks that the figures lack.",
+            one -> OptionalLong.of(one.running() - one.measured())),
+        nodes.gauge(
+            "waggle_node_cpu_used_cores",
+            "Processors in use on the machine.",
+            one -> one.cpu().used()),
+        nodes.gauge(
+            "waggle_node_cpu_cores", "Processors of the machine.", one -> one.cpu().limit()),
+        nodes.gauge(
+            "waggle_node_memory_used_bytes",
+            "Memory in use on the machine.",
+            one -> one.memory().used()),
+        nodes.gauge(
+            "waggle_node_memory_bytes", "Memory of the machine.", one -> one.memory().limit()),
+        nodes.gauge(
+            "waggle_node_engine_disk_used_bytes",
+            "Used space on the disk of the engine's data.",
+            one -> one.disk().stream().mapToLong(DiskUse::usedBytes).findFirst()),
+        nodes.gauge(
+            "waggle_node_engine_disk_bytes",
+            "Size of that disk.",
+            one -> one.disk().stream().mapToLong(DiskUse::totalBytes).findFirst()));
+  }
+
+  private record Rows<T>(List<T> all, Function<T, Map<String, String>> labels) {
+    Metric gauge(String name, String help, Function<T, OptionalLong> value) {
+      double unit = name.endsWith("_cores") ? NANO : 1;
+      return Metric.gauge(
+          name,
+          help,
+          all.stream()
+              .flatMap(
+                  one ->
+                      value.apply(one).stream()
+                          .mapToObj(
+                              amount -> new Metric.Sample("", labels.apply(one), amount / unit)))
+              .toList());
+    }
+  }
+}

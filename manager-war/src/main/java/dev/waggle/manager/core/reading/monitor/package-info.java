@@ -1,0 +1,3 @@
+/** A node's readiness and metrics. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.manager.core.reading.monitor;

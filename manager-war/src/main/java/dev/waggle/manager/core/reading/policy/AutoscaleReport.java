@@ -1,0 +1,117 @@
+package dev.waggle.manager.core.reading.policy;
+
+import dev.waggle.manager.core.deciders.policy.Autoscaler;
+import dev.waggle.manager.core.deciders.policy.Need;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Autoscale;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What the autoscaler says of a service. */
+public final class AutoscaleReport {
+  private AutoscaleReport() {}
+
+  static PolicyReport of(ClusterState state, Service service, Autoscale policy) {
+    String rule =
+        "keeps %d to %s, for %s a task; shrinks once fewer have been enough for %s"
+            .formatted(
+                policy.min(),
+                Words.count(policy.max(), "replica"),
+                policy.measures().stream()
+                    .map(measure -> measure.text(measure.of(policy.target()).orElseThrow()))
+                    .collect(Collectors.joining(" and ")),
+                Words.roughly(policy.downAfter()));
+    List<PolicyReport.PolicyFact> facts = new ArrayList<>();
+    warning(state, service).ifPresent(text -> facts.add(PolicyReport.PolicyFact.of(text, true)));
+    if (state.tasksOf(service.id()).stream().anyMatch(Need::isUnplaced)) {
+      facts.add(PolicyReport.PolicyFact.of("it does not grow while a task has no node", true));
+    }
+    service
+        .scaleSteps()
+        .forEach(
+            step ->
+                facts.add(new PolicyReport.PolicyFact(step.text(), Optional.of(step.at()), false)));
+    return new PolicyReport(
+        Label.AUTOSCALE.key(),
+        Autoscaler.pause(state, service).map(why -> "takes no step while " + why).orElse(rule),
+        Optional.empty(),
+        facts);
+  }
+
+  static Optional<String> warning(ClusterState state, Service service) {
+    Autoscale policy = service.policies().autoscale().orElse(null);
+    if (policy == null) {
+      return Optional.empty();
+    }
+    if (Autoscaler.isHalfUpdated(state, service)) {
+      return Optional.of(
+          "it does not autoscale while its update is paused. Update it again, or roll it back");
+    }
+    if (service.bookkeeping().updateRun().isPresent()
+        && service.hold().isEmpty()
+        && state.tasksOf(service.id()).stream().anyMatch(Need::isUnplaced)) {
+      return Optional.of(
+          "it does not autoscale while its update waits for a node. See \"waggle explain "
+              + service.name()
+              + "\"");
+    }
+    return Optional.of(
+            "it has needed more than its %s for over ten minutes. Raise the maximum in the label %s"
+                .formatted(Words.count(policy.max(), "replica"), Label.AUTOSCALE.key()))
+        .filter(any -> service.isBeyondMax());
+  }
+
+  /**
+   * The autoscaler's report with the present figures, which only the leader has; any other as it
+   * is.
+   */
+  public static PolicyReport withFigures(
+      PolicyReport report, ClusterState state, Service service, Figures known) {
+    Autoscale policy = service.policies().autoscale().orElse(null);
+    if (policy == null
+        || !report.policy().equals(Label.AUTOSCALE.key())
+        || Autoscaler.pause(state, service).isPresent()) {
+      return report;
+    }
+    Need need = Need.of(state, service, policy, known);
+    long present = service.spec().replicas();
+    long next =
+        policy.within(
+            need.exceeds(present)
+                ? (long) Math.ceil(need.least())
+                : Math.min(present, (long) Math.ceil(need.most())));
+    String now =
+        "now "
+            + need.figures()
+            + (next == present ? ": it stays at " : ": if that lasts, it scales to ")
+            + next;
+    return new PolicyReport(
+        report.policy(),
+        report.summary(),
+        report.nextRun(),
+        Stream.concat(Stream.of(PolicyReport.PolicyFact.of(now, false)), report.facts().stream())
+            .toList());
+  }
+
+  /** For the client that has sent this spec. A stack file without replicas asks for no count. */
+  public static Optional<String> ofIgnoredCount(Service stored, ServiceSpec sent) {
+    long replicas = stored.spec().replicas();
+    boolean differs =
+        sent.mode().orElse(null) instanceof ServiceMode.Replicated asked
+            && asked.replicas().filter(count -> count != 0 && count != replicas).isPresent();
+    return stored
+        .policies()
+        .autoscale()
+        .filter(any -> differs && replicas != 0)
+        .map(policy -> policy.whyItHas(stored.name(), replicas));
+  }
+}

@@ -1,0 +1,214 @@
+package dev.waggle.manager.core.reading.policy;
+
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.policy.CronRuns;
+import dev.waggle.manager.core.deciders.policy.Dependencies;
+import dev.waggle.manager.core.deciders.policy.Mobility;
+import dev.waggle.manager.core.deciders.policy.OpenMove;
+import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.deciders.schedule.RunFilter;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Words;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.policy.Schedule;
+import dev.waggle.model.task.ExitWords;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What one policy of a service has done, and does next.
+ *
+ * @param policy the label that asks for it
+ * @param nextRun of a job with a schedule
+ * @param facts runs and moves, the newest first; or dependencies, or pins
+ */
+public record PolicyReport(
+    String policy, String summary, Optional<Instant> nextRun, List<PolicyFact> facts) {
+  private static final int MOST_FACTS = 50;
+
+  /**
+   * @param trouble whether it is not as wanted
+   */
+  public record PolicyFact(String text, Optional<Instant> at, boolean trouble) {
+    public PolicyFact {
+      text = ExitWords.plain(text);
+    }
+
+    static PolicyFact of(String text, boolean trouble) {
+      return new PolicyFact(text, Optional.empty(), trouble);
+    }
+  }
+
+  private static PolicyReport of(Label label, String summary, Stream<PolicyFact> facts) {
+    return new PolicyReport(
+        label.key(), summary, Optional.empty(), facts.limit(MOST_FACTS).toList());
+  }
+
+  /** None of a service without policies. */
+  public static List<PolicyReport> of(
+      ClusterState state, Service service, Predicate<NodeId> takesTasks) {
+    List<PolicyReport> reports = new ArrayList<>();
+    Policies policies = service.policies();
+    service.cron().ifPresent(cron -> reports.add(cron(service, cron)));
+    if (!policies.dependsOn().isEmpty()) {
+      reports.add(order(service, new Dependencies(state, takesTasks, state.clusterMillis())));
+    }
+    pins(state, service).ifPresent(reports::add);
+    if (service.spec().isReplicated()
+        && (policies.rebalance().isPresent() || Mobility.isOn(state))) {
+      reports.add(moves(state, service, takesTasks));
+    }
+    policies
+        .autoscale()
+        .ifPresent(policy -> reports.add(AutoscaleReport.of(state, service, policy)));
+    policies.run().ifPresent(run -> reports.add(run(state, policies, run)));
+    registry(state, service).ifPresent(reports::add);
+    return reports;
+  }
+
+  private static PolicyReport cron(Service job, CronState cron) {
+    Schedule schedule = CronRuns.schedule(job);
+    Stream<PolicyFact> open =
+        cron.run().stream()
+            .map(
+                run ->
+                    PolicyFact.of(
+                        "the run of " + schedule.show(run.due()) + " is under way", false));
+    Stream<PolicyFact> past =
+        newestFirst(cron.past())
+            .map(
+                run ->
+                    new PolicyFact(
+                        run.text(schedule),
+                        Optional.of(run.endedAt()),
+                        run.result() != CronState.Result.COMPLETED));
+    return new PolicyReport(
+        Label.CRON.key(), CronRuns.next(job), cron.next(), Stream.concat(open, past).toList());
+  }
+
+  private static PolicyReport order(Service service, Dependencies dependencies) {
+    String summary =
+        service
+            .hold()
+            .flatMap(any -> dependencies.ofHeld(service))
+            .map(Dependencies.Unready::text)
+            .orElse("waits for nothing now");
+    return of(
+        Label.DEPENDS_ON,
+        summary,
+        service.policies().dependsOn().stream()
+            .map(
+                name ->
+                    dependencies
+                        .of(name)
+                        .map(
+                            unready ->
+                                PolicyFact.of(name + " is not ready: " + unready.why(), true))
+                        .orElse(PolicyFact.of(name + " is ready", false))));
+  }
+
+  /** Viewers read it, so it quotes no option. */
+  private static PolicyReport run(ClusterState state, Policies policies, RunOptions run) {
+    long fit =
+        state.nodes().stream().filter(node -> RunFilter.refusal(node, policies).isEmpty()).count();
+    return of(
+        Label.RUN,
+        "its options %s; %d of %s can take them"
+            .formatted(
+                run.needConsent() ? "need the node label " + RunOptions.CONSENT : "need no consent",
+                fit,
+                Words.count(state.nodes().size(), "node")),
+        state.nodes().stream()
+            .flatMap(
+                node ->
+                    RunFilter.refusal(node, policies)
+                        .map(
+                            why ->
+                                PolicyFact.of(
+                                    "not on " + node.displayName() + ": " + why, fit == 0))
+                        .stream()));
+  }
+
+  /** Viewers read it, so it names neither the account nor the label's value. */
+  private static Optional<PolicyReport> registry(ClusterState state, Service service) {
+    return RegistrySecrets.of(state, service.spec().taskTemplateOrEmpty())
+        .map(
+            secret ->
+                new PolicyReport(
+                    Label.REGISTRY.key(),
+                    "its image is pulled with the secret " + secret.name(),
+                    Optional.empty(),
+                    List.of()));
+  }
+
+  private static Optional<PolicyReport> pins(ClusterState state, Service service) {
+    VolumePins pins = VolumePins.of(state);
+    DataAdvice advice = new DataAdvice(state, pins, service);
+    List<PolicyFact> facts = new ArrayList<>();
+    advice.troubleOnNodes().ifPresent(text -> facts.add(PolicyFact.of(text, true)));
+    advice.ofSpec().forEach(text -> facts.add(PolicyFact.of(text, false)));
+    List<LocalData> ties = advice.ties();
+    for (LocalData data : ties) {
+      facts.add(
+          pins.holder(data)
+              .map(
+                  node ->
+                      PolicyFact.of(
+                          VolumePins.has(node, data), NodeStanding.losesTasks(state, node.id())))
+              .orElse(PolicyFact.of(data.shown() + " is pinned when a task first starts", false)));
+    }
+    String summary =
+        ties.isEmpty()
+            ? "its tasks do not follow their volumes"
+            : "its tasks run where their volumes are, or wait";
+    return Optional.of(of(Label.VOLUMES, summary, facts.stream().distinct()))
+        .filter(any -> !facts.isEmpty());
+  }
+
+  private static PolicyReport moves(
+      ClusterState state, Service service, Predicate<NodeId> takesTasks) {
+    RebalanceReport plan = RebalanceReport.of(state, takesTasks, List.of(service));
+    String summary =
+        OpenMove.all(state).stream()
+            .filter(move -> move.service().id().equals(service.id()))
+            .findFirst()
+            .map(move -> "moving " + move.route())
+            .or(
+                () ->
+                    plan.next().stream()
+                        .findFirst()
+                        .map(
+                            move ->
+                                "next move: %s.%d from %s to %s, once task and node have been steady for a minute"
+                                    .formatted(
+                                        move.service(), move.slot(), move.from(), move.to())))
+            .orElseGet(() -> "its tasks stay: " + plan.staying().get(0).why());
+    return of(
+        Label.REBALANCE,
+        summary,
+        Stream.concat(
+            PolicyWarnings.ofRisk(service).stream().map(risk -> PolicyFact.of(risk, true)),
+            newestFirst(service.endedMoves())
+                .map(
+                    move ->
+                        new PolicyFact(
+                            move.text(), Optional.of(move.at()), move.failedOn().isPresent()))));
+  }
+
+  private static <T> Stream<T> newestFirst(List<T> all) {
+    return IntStream.rangeClosed(1, all.size()).mapToObj(back -> all.get(all.size() - back));
+  }
+}

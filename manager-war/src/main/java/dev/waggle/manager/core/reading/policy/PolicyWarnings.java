@@ -1,0 +1,220 @@
+package dev.waggle.manager.core.reading.policy;
+
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
+import dev.waggle.manager.core.deciders.policy.CronRuns;
+import dev.waggle.manager.core.deciders.policy.Dependencies;
+import dev.waggle.manager.core.deciders.policy.Mobility;
+import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
+import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
+import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.meta.Printable;
+import dev.waggle.model.object.PayloadObject;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.CronState;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LabelFault;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.Schedule;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What {@code docker info} says of labels and policies that need a person. */
+public final class PolicyWarnings {
+  private static final int MOST = 10;
+  private static final int SKIPPED_IN_A_ROW = 3;
+  private static final Duration MISSING = Duration.ofMinutes(1);
+  private static final Duration LONG_WAIT = Duration.ofMinutes(10);
+  private static final Duration WRONG_CLOCK = Duration.ofDays(1);
+
+  private PolicyWarnings() {}
+
+  /** Ten lines at most, the urgent ones first. */
+  public static List<String> of(ClusterState state, Instant now) {
+    VolumePins pins = VolumePins.of(state);
+    List<String> all =
+        Stream.of(
+                state.services().stream()
+                    .filter(service -> !pins.isEmpty())
+                    .flatMap(
+                        service ->
+                            named(
+                                "Service",
+                                service.name(),
+                                new DataAdvice(state, pins, service).trouble().stream())),
+                state.servicesWithPolicies().stream()
+                    .flatMap(
+                        service -> named("Service", service.name(), troubles(state, service, now))),
+                state.services().stream()
+                    .flatMap(
+                        service -> named("Service", service.name(), ofLabels(service).stream())),
+                state.nodes().stream()
+                    .flatMap(
+                        node ->
+                            named(
+                                "Node",
+                                node.displayName(),
+                                labels(Labels.faults(node.spec()), node.spec().labelsOrEmpty()))),
+                state.secrets().stream().flatMap(secret -> payload("Secret", secret)),
+                state.secrets().stream()
+                    .flatMap(
+                        secret ->
+                            named(
+                                "Secret",
+                                secret.name(),
+                                RegistrySecrets.warning(state, secret).stream())),
+                state.configs().stream().flatMap(config -> payload("Config", config)))
+            .flatMap(some -> some)
+            .toList();
+    return all.size() <= MOST
+        ? all
+        : Stream.concat(
+                all.stream().limit(MOST - 1),
+                Stream.of(
+                    "WARNING: %d more warnings about labels and policies are not shown."
+                        .formatted(all.size() - MOST + 1)))
+            .toList();
+  }
+
+  private static Stream<String> named(String kind, String name, Stream<String> texts) {
+    return texts.map(text -> Printable.line("WARNING: " + kind + " " + name + ": " + text));
+  }
+
+  private static Stream<String> payload(String kind, PayloadObject<?> object) {
+    return object.isSuperseded()
+        ? Stream.empty()
+        : named(
+            kind,
+            object.name(),
+            labels(Labels.faults(object.spec()), object.spec().labelsOrEmpty()));
+  }
+
+  private static Stream<String> labels(List<LabelFault> faults, Map<String, String> labels) {
+    return Stream.concat(
+        faults.stream().map(LabelFault::text),
+        Labels.unknown(labels).stream()
+            .map(
+                key ->
+                    "the label "
+                        + LabelFault.shown(key)
+                        + " has no effect in this version of Waggle"));
+  }
+
+  /** Also for the answer to a create or update. */
+  public static List<String> ofLabels(Service service) {
+    ServiceSpec spec = service.spec();
+    return Stream.of(
+            labels(Labels.faults(spec), spec.labelsOrEmpty()),
+            Stream.of(
+                    "an older version has stored its dev.waggle labels, and they have no effect. Upgrade all managers, then update the service")
+                .filter(any -> PolicyAdmission.isDormant(service)),
+            ofRisk(service).stream(),
+            ofHeldEndpoint(service).stream())
+        .flatMap(some -> some)
+        .limit(MOST)
+        .toList();
+  }
+
+  private static Optional<String> ofHeldEndpoint(Service service) {
+    ServiceSpec held = service.spec();
+    return service
+        .previousSpec()
+        .filter(any -> service.previousSpecServes())
+        .filter(
+            serving ->
+                !SpecEquivalence.same(serving.endpointSpec(), held.endpointSpec())
+                    || !held.networksInForce().containsAll(serving.networksInForce()))
+        .map(
+            any ->
+                "its ports or networks have changed already, so its old tasks may be unreachable while the update waits for its dependencies");
+  }
+
+  static Optional<String> ofRisk(Service service) {
+    return service
+        .policies()
+        .rebalance()
+        .filter(auto -> auto && !service.policies().pinned())
+        .flatMap(any -> Mobility.risk(service))
+        .map(risk -> Label.REBALANCE.key() + "=auto moves its tasks although " + risk);
+  }
+
+  private static Stream<String> troubles(ClusterState state, Service service, Instant now) {
+    Stream<String> missing =
+        service.hold().filter(hold -> hold.since().plus(MISSING).isBefore(now)).stream()
+            .flatMap(any -> service.policies().dependsOn().stream())
+            .filter(name -> state.serviceNamed(name).isEmpty())
+            .map(
+                name ->
+                    "it waits for "
+                        + name
+                        + ", which does not exist. Create it, or correct the label "
+                        + Label.DEPENDS_ON.key());
+    Stream<String> waits =
+        service
+            .hold()
+            .filter(
+                hold ->
+                    UpdateFailure.hasPaused(service) || hold.since().plus(LONG_WAIT).isBefore(now))
+            .flatMap(
+                any -> new Dependencies(state, node -> true, state.clusterMillis()).ofHeld(service))
+            .filter(unready -> state.serviceNamed(unready.name()).isPresent())
+            .map(unready -> "it " + unready.text())
+            .stream();
+    return Stream.of(
+            missing,
+            waits,
+            AutoscaleReport.warning(state, service).stream(),
+            service.cron().stream().flatMap(cron -> runs(service, cron, now)))
+        .flatMap(some -> some);
+  }
+
+  private static Stream<String> runs(Service job, CronState cron, Instant now) {
+    Schedule schedule = CronRuns.schedule(job);
+    List<String> found = new ArrayList<>();
+    cron.last()
+        .filter(
+            last ->
+                last.result() == CronState.Result.FAILED
+                    || (last.result() == CronState.Result.MISSED && cron.run().isEmpty()))
+        .ifPresent(
+            last ->
+                found.add(
+                    last.text(schedule)
+                        + ". \"docker service update --force "
+                        + job.name()
+                        + "\" runs it now"));
+    if (cron.past().stream()
+            .skip(Math.max(0, cron.past().size() - SKIPPED_IN_A_ROW))
+            .filter(
+                past ->
+                    past.result() == CronState.Result.SKIPPED
+                        || past.result() == CronState.Result.REPLACED)
+            .count()
+        == SKIPPED_IN_A_ROW) {
+      found.add(
+          "three runs in a row were skipped or replaced, because none has ended in time. See \"docker service ps "
+              + job.name()
+              + "\"");
+    }
+    cron.clockWasWrongAt()
+        .filter(at -> at.plus(WRONG_CLOCK).isAfter(now))
+        .ifPresent(
+            at ->
+                found.add(
+                    "the leader's clock went back by more than an hour, to "
+                        + schedule.show(at)
+                        + ", so runs may repeat. Check the clocks of all managers"));
+    if (cron.next().isEmpty() && !schedule.isManual()) {
+      found.add(CronRuns.next(job));
+    }
+    return found.stream();
+  }
+}

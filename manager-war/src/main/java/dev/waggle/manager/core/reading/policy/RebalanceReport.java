@@ -1,0 +1,110 @@
+package dev.waggle.manager.core.reading.policy;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.deciders.policy.Mobility;
+import dev.waggle.manager.core.deciders.policy.OpenMove;
+import dev.waggle.manager.core.deciders.schedule.Balance;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * What the rebalancer does, or would do if it were switched on.
+ *
+ * @param enabled the setting {@code Rebalance}
+ * @param next the next move of each service
+ * @param moreServices those that a large swarm leaves out
+ */
+public record RebalanceReport(
+    boolean enabled,
+    List<ListedMove> underWay,
+    List<ListedMove> next,
+    List<Staying> staying,
+    int moreServices) {
+  private static final int MOST_SERVICES = 1_000;
+
+  /**
+   * @param asked whether a label, the setting or a drain asks for it
+   */
+  public record ListedMove(String service, long slot, String from, String to, boolean asked) {}
+
+  /** Why no task of a service moves. */
+  public record Staying(String service, String why) {}
+
+  public static RebalanceReport of(ClusterState state, Predicate<NodeId> takesTasks) {
+    return of(
+        state,
+        takesTasks,
+        state.services().stream()
+            .filter(service -> service.spec().isReplicated())
+            .sorted(Comparator.comparing(Service::name))
+            .toList());
+  }
+
+  static RebalanceReport of(
+      ClusterState state, Predicate<NodeId> takesTasks, List<Service> services) {
+    Balance balance = new Balance(state, takesTasks);
+    List<ListedMove> next = new ArrayList<>();
+    List<Staying> staying = new ArrayList<>();
+    int listed = Math.min(services.size(), MOST_SERVICES);
+    for (Service service : services.subList(0, listed)) {
+      Mobility mobility = new Mobility(state, service);
+      RetainedSpec spec = TaskFactory.retainedSpec(service);
+      Set<NodeId> resting = mobility.resting(state.clusterMillis());
+      Optional<String> why = mobility.forbidden().or(mobility::busy);
+      Optional<Balance.Better> better =
+          why.isPresent()
+              ? Optional.empty()
+              : balance.of(spec, any -> true, node -> !resting.contains(node));
+      better.ifPresentOrElse(
+          move ->
+              next.add(
+                  listed(
+                      state,
+                      service,
+                      move.task(),
+                      Optional.of(move.target().id()),
+                      mobility.isAsked())),
+          () ->
+              staying.add(
+                  new Staying(
+                      service.name(), why.orElseGet(() -> withoutTarget(balance, spec, resting)))));
+    }
+    List<ListedMove> underWay =
+        OpenMove.all(state).stream()
+            .limit(MOST_SERVICES)
+            .map(move -> listed(state, move.service(), move.old(), move.next().nodeId(), true))
+            .toList();
+    return new RebalanceReport(
+        Mobility.isOn(state), underWay, next, staying, services.size() - listed);
+  }
+
+  private static String withoutTarget(Balance balance, RetainedSpec spec, Set<NodeId> resting) {
+    return Optional.of(spec)
+        .filter(any -> !resting.isEmpty())
+        .flatMap(any -> balance.of(spec, task -> true, resting::contains))
+        .map(
+            move ->
+                move.target().displayName()
+                    + " gets none of its tasks for 30 minutes after a failure there")
+        .orElse("no move would spread it better");
+  }
+
+  private static ListedMove listed(
+      ClusterState state, Service service, Task old, Optional<NodeId> target, boolean asked) {
+    return new ListedMove(
+        service.name(),
+        old.slot(),
+        OpenMove.name(state, old.nodeId()),
+        OpenMove.name(state, target),
+        asked);
+  }
+}

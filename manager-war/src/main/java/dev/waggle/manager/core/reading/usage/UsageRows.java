@@ -1,0 +1,174 @@
+package dev.waggle.manager.core.reading.usage;
+
+import dev.waggle.manager.core.deciders.schedule.NodeChecks;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.manager.core.state.usage.Hour;
+import dev.waggle.manager.core.state.usage.NodeSample;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.policy.Autoscale;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.usage.Measure;
+import dev.waggle.model.usage.UsageAnswer;
+import dev.waggle.model.usage.UsageChart;
+import dev.waggle.model.usage.UsageFigure;
+import dev.waggle.model.usage.Use;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The row of one service, node or task, from its running tasks. */
+record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant now) {
+  UsageAnswer.ServiceUsage service(Service service, List<Task> tasks, boolean withChart) {
+    Hour hour = known.serviceHours().get(service.id()).orElse(Hour.EMPTY);
+    return new UsageAnswer.ServiceUsage(
+        service.key(),
+        service.name(),
+        tasks.size(),
+        measured(tasks),
+        figure(tasks, Measure.CPU),
+        figure(tasks, Measure.MEMORY),
+        service.policies().autoscale().map(Autoscale::range),
+        new Hints(
+                state,
+                checks,
+                service,
+                Figures.running(state, state.tasksOf(service.id())),
+                hour,
+                known)
+            .all(),
+        chart(hour, withChart));
+  }
+
+  UsageAnswer.NodeUsage node(Node node, List<Task> tasks, boolean withChart) {
+    Optional<NodeSample> sample = known.newest(node.id());
+    Function<Measure, UsageFigure> figure =
+        measure ->
+            new UsageFigure(
+                measure.of(machine(node)),
+                figure(tasks, measure).reserved(),
+                some(
+                    sample
+                        .map(told -> measure.of(told.size()).orElse(0))
+                        .filter(size -> size > 0)
+                        .orElse(measure.of(node.description().resources()))));
+    return new UsageAnswer.NodeUsage(
+        node.key(),
+        node.displayName(),
+        tasks.size(),
+        measured(tasks),
+        figure.apply(Measure.CPU),
+        figure.apply(Measure.MEMORY),
+        sample.isPresent() && tasks.isEmpty() ? Use.of(0, 0) : sum(tasks),
+        sample.flatMap(NodeSample::disk),
+        machine(node).equals(Use.UNKNOWN) ? Optional.of(whyMissing(node)) : Optional.empty(),
+        chart(known.nodeHours().get(node.id()).orElse(Hour.EMPTY), withChart));
+  }
+
+  UsageAnswer.TaskUsage task(Task task) {
+    Node node = task.nodeId().flatMap(state.nodes()::get).orElseThrow();
+    Service service = task.serviceId().flatMap(state.services()::get).orElseThrow();
+    return new UsageAnswer.TaskUsage(
+        task.key(),
+        service.name() + "." + (task.slot() > 0 ? task.slot() : node.displayName()),
+        service.key(),
+        node.key(),
+        node.displayName(),
+        figure(List.of(task), Measure.CPU),
+        figure(List.of(task), Measure.MEMORY));
+  }
+
+  Use machine(Node node) {
+    return known.newest(node.id()).map(NodeSample::machine).orElse(Use.UNKNOWN);
+  }
+
+  Use sum(List<Task> tasks) {
+    return Use.by(measure -> used(tasks, measure));
+  }
+
+  private OptionalLong used(List<Task> tasks, Measure measure) {
+    LongSummaryStatistics summary = known.summary(tasks, measure);
+    return summary.getCount() == 0 ? OptionalLong.empty() : OptionalLong.of(summary.getSum());
+  }
+
+  /** The count of the sum that lacks more. A kind that no task has is not summed at all. */
+  private int measured(List<Task> tasks) {
+    return (int)
+        Stream.of(Measure.values())
+            .mapToLong(measure -> known.summary(tasks, measure).getCount())
+            .filter(count -> count > 0)
+            .min()
+            .orElse(0);
+  }
+
+  /** Each task has its own spec: an update may be under way. */
+  private UsageFigure figure(List<Task> tasks, Measure measure) {
+    List<TaskSpec> specs =
+        tasks.stream()
+            .map(task -> state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY))
+            .toList();
+    LongSummaryStatistics limits = specs.stream().mapToLong(measure::limit).summaryStatistics();
+    return new UsageFigure(
+        used(tasks, measure),
+        some(specs.stream().mapToLong(measure::reservation).sum()),
+        some(limits.getMin() > 0 ? limits.getSum() : 0));
+  }
+
+  private static OptionalLong some(long amount) {
+    return amount > 0 ? OptionalLong.of(amount) : OptionalLong.empty();
+  }
+
+  private String whyMissing(Node node) {
+    if (known.newest(node.id()).isPresent()) {
+      return "it cannot measure its engine's machine";
+    }
+    if (node.status().state() == NodeState.DOWN) {
+      return "it is Down";
+    }
+    return node.bookkeeping().readsFormat().orElse(0) < Feature.POLICIES.format()
+        ? "its version of Waggle does not measure: upgrade it"
+        : "this leader has no recent figures from it";
+  }
+
+  private Optional<UsageChart> chart(Hour hour, boolean wanted) {
+    if (!wanted) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new UsageChart(
+            Hour.STEP_MILLIS / 1_000,
+            hour.points().stream()
+                .map(
+                    point ->
+                        new UsageChart.ChartPoint(
+                            instant(point.atMillis()),
+                            point.amount(Measure.CPU),
+                            point.amount(Measure.MEMORY),
+                            point.tasks()))
+                .toList(),
+            hour.marks().stream()
+                .map(
+                    mark ->
+                        new UsageChart.ChartMark(
+                            instant(mark.atMillis()),
+                            mark.cause().name().toLowerCase(Locale.ROOT),
+                            mark.text()
+                                + (mark.more() == 0 ? "" : " (and " + mark.more() + " more)")))
+                .toList()));
+  }
+
+  private Instant instant(long clusterMillis) {
+    return now.minusMillis(known.nowMillis() - clusterMillis).truncatedTo(ChronoUnit.SECONDS);
+  }
+}

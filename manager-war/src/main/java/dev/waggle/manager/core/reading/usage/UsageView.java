@@ -1,0 +1,128 @@
+package dev.waggle.manager.core.reading.usage;
+
+import dev.waggle.manager.core.deciders.schedule.NodeChecks;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.References;
+import dev.waggle.manager.core.state.usage.Figures;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.usage.UsageAnswer;
+import dev.waggle.model.usage.Use;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Chooses and sorts the rows that a {@link UsageQuery} asks for. */
+public final class UsageView {
+  private static final int MOST_CHARTS = 20;
+
+  private UsageView() {}
+
+  /** A service, node or task with its running tasks, before it is worded. */
+  private record Ranked<T>(T object, String name, List<Task> tasks, long amount) {}
+
+  /**
+   * @param now the wall clock at the moment of the figures
+   * @throws RejectedException 404 if nothing exists that a parameter names
+   */
+  public static UsageAnswer of(ClusterState state, Figures known, Instant now, UsageQuery query) {
+    if (!query.stack().isEmpty() && !state.hasStack(query.stack())) {
+      throw new RejectedException(Rejection.notFound("stack", query.stack()));
+    }
+    UsageRows rows = new UsageRows(state, new NodeChecks(state, any -> true), known, now);
+    List<Node> chosen = named(query.nodes(), state.nodes(), name -> References.node(state, name));
+    Set<NodeId> on = chosen.stream().map(Node::id).collect(Collectors.toSet());
+    List<Ranked<Service>> services = new ArrayList<>();
+    List<Ranked<Task>> tasks = new ArrayList<>();
+    for (Service service :
+        named(query.services(), state.services(), name -> References.service(state, name))) {
+      if (!query.stack().isEmpty() && !service.stack().equals(Optional.of(query.stack()))) {
+        continue;
+      }
+      List<Task> own =
+          Figures.running(state, state.tasksOf(service.id())).stream()
+              .filter(task -> on.contains(task.nodeId().orElseThrow()))
+              .toList();
+      if (query.show().contains("services") && (query.nodes().isEmpty() || !own.isEmpty())) {
+        services.add(new Ranked<>(service, service.name(), own, rank(query, rows.sum(own))));
+      }
+      if (query.show().contains("tasks")) {
+        own.stream()
+            .sorted(Comparator.comparingLong(Task::slot))
+            .forEach(
+                task ->
+                    tasks.add(
+                        new Ranked<>(
+                            task, service.name(), List.of(task), rank(query, known.use(task)))));
+      }
+    }
+    List<Ranked<Node>> nodes =
+        chosen.stream()
+            .filter(any -> query.show().contains("nodes"))
+            .map(
+                node ->
+                    new Ranked<>(
+                        node,
+                        node.displayName(),
+                        Figures.running(state, state.tasksOn(node.id())),
+                        rank(query, rows.machine(node))))
+            .toList();
+    return new UsageAnswer(
+        now,
+        first(services, query, (row, chart) -> rows.service(row.object(), row.tasks(), chart)),
+        Math.max(0, services.size() - query.limit()),
+        first(nodes, query, (row, chart) -> rows.node(row.object(), row.tasks(), chart)),
+        Math.max(0, nodes.size() - query.limit()),
+        first(tasks, query, (row, chart) -> rows.task(row.object())),
+        Math.max(0, tasks.size() - query.limit()));
+  }
+
+  private static long rank(UsageQuery query, Use use) {
+    return query.sort().map(measure -> measure.of(use).orElse(-1)).orElse(0L);
+  }
+
+  /** A page may still list an object that has just been removed. */
+  private static <T> List<T> named(
+      List<String> names, Table<?, T> all, Function<String, Verdict<T>> find) {
+    if (names.isEmpty()) {
+      return all.stream().toList();
+    }
+    List<T> found =
+        names.stream()
+            .map(find)
+            .filter(Verdict.Accepted.class::isInstance)
+            .map(Verdict::orThrow)
+            .distinct()
+            .toList();
+    return found.isEmpty() ? List.of(find.apply(names.get(0)).orThrow()) : found;
+  }
+
+  private static <T, R> List<R> first(
+      List<Ranked<T>> all, UsageQuery query, BiFunction<Ranked<T>, Boolean, R> row) {
+    List<Ranked<T>> shown =
+        all.stream()
+            .sorted(
+                Comparator.<Ranked<T>>comparingLong(one -> -one.amount())
+                    .thenComparing(Ranked::name))
+            .limit(query.limit())
+            .toList();
+    return IntStream.range(0, shown.size())
+        .mapToObj(
+            index ->
+                row.apply(shown.get(index), index < MOST_CHARTS && query.show().contains("charts")))
+        .toList();
+  }
+}

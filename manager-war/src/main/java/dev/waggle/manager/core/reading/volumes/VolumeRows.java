@@ -1,0 +1,179 @@
+package dev.waggle.manager.core.reading.volumes;
+
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.manager.core.deciders.data.DataAdvice;
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.Sightings;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.TaskData;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.api.VolumeListing.Copy;
+import dev.waggle.model.api.VolumeListing.FirstNames;
+import dev.waggle.model.api.VolumeListing.Presence;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.LocalData;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Judges the places of one volume or path against its pin, and says what to do. */
+final class VolumeRows {
+  private record Advice(String text, Optional<String> command) {}
+
+  private final ClusterState state;
+  private final VolumePins pins;
+  private final Inventory inventory;
+  private final Map<String, Optional<String>> troubles = new HashMap<>();
+
+  VolumeRows(ClusterState state, VolumePins pins, Inventory inventory) {
+    this.state = state;
+    this.pins = pins;
+    this.inventory = inventory;
+  }
+
+  /**
+   * @param services those whose spec mounts it
+   */
+  List<Copy> of(LocalData data, Collection<DataPlace> found, List<Service> services) {
+    Optional<Node> holder = pins.holder(data);
+    List<DataPlace> places = new ArrayList<>(found);
+    holder
+        .filter(node -> found.stream().noneMatch(place -> place.isOn(node)))
+        .ifPresent(node -> places.add(unseen(data, node)));
+    // A service without a container is listed where its next task may go.
+    List<String> idle =
+        services.stream()
+            .map(Service::name)
+            .filter(name -> found.stream().noneMatch(place -> place.services.contains(name)))
+            .toList();
+    boolean rivals =
+        found.stream().filter(place -> place.presence == Presence.PRESENT).count() > 1
+            && services.stream().anyMatch(VolumePins::follows);
+    List<Copy> rows = new ArrayList<>();
+    for (DataPlace place : places) {
+      Optional<Node> pin = holder.filter(place::isOn);
+      Optional<Advice> advice;
+      if (holder.isPresent() && pin.isEmpty()) {
+        advice = stray(place, holder.get(), services);
+      } else {
+        place.services.addAll(idle);
+        advice =
+            pin.map(node -> ofPin(data, place, node))
+                .orElseGet(() -> rivals ? choice(data, place) : Optional.empty())
+                .or(() -> trouble(data, services));
+      }
+      rows.add(
+          new Copy(
+              data.source(),
+              FirstNames.of(
+                  pin.map(List::of).orElse(place.nodes).stream().map(Node::displayName).toList()),
+              pin.isPresent(),
+              place.presence,
+              found.size(),
+              FirstNames.of(place.services),
+              FirstNames.of(place.containers),
+              advice.map(Advice::text),
+              advice.flatMap(Advice::command)));
+    }
+    return rows;
+  }
+
+  private DataPlace unseen(LocalData data, Node node) {
+    DataReport report = inventory.reports().get(node.id());
+    boolean asked = data.path().isPresent() || !LocalData.isKeyOfPath(data.key());
+    boolean lacks =
+        asked && report != null && Sightings.in(report, data).content() == Content.MISSING;
+    boolean written = NodePins.isWritten(node, data.key());
+    DataPlace place =
+        new DataPlace(!lacks ? Presence.UNKNOWN : written ? Presence.GONE : Presence.UNWRITTEN);
+    place.nodes.add(node);
+    return place;
+  }
+
+  private Optional<Advice> ofPin(LocalData data, DataPlace place, Node node) {
+    if (place.presence == Presence.GONE) {
+      return Optional.of(
+          new Advice(
+              "Its node has lost it. Scale its services to 0 and restore it there. To go on without this data, remove the pin",
+              Optional.of(
+                  "docker node update --label-rm "
+                      + Label.PIN.key()
+                      + data.key()
+                      + " "
+                      + word(node))));
+    }
+    return place.writers.stream()
+        .findFirst()
+        .filter(any -> !place.services.isEmpty())
+        .map(
+            name ->
+                plain(
+                    "The container "
+                        + name
+                        + " can write to it, too. Stop it, unless the data allows two writers"));
+  }
+
+  private Optional<Advice> choice(LocalData data, DataPlace place) {
+    String command =
+        NodePins.command(List.of(data)).replaceFirst("NODE$", word(place.nodes.get(0)));
+    return Optional.of(
+            new Advice(
+                "Several nodes have a copy. If this one counts, pin it", Optional.of(command)))
+        .filter(any -> place.presence == Presence.PRESENT);
+  }
+
+  /** A holder that does not answer may share this very storage. */
+  private Optional<Advice> stray(DataPlace place, Node holder, List<Service> services) {
+    return services.stream()
+        .filter(
+            service ->
+                place.services.contains(service.name())
+                    && !TaskData.ignoresPins(service.policies()))
+        .findFirst()
+        .filter(any -> inventory.reports().containsKey(holder.id()))
+        .map(
+            service ->
+                plain(
+                    "%s uses this copy, but the pinned one is on %s. Keep its tasks there with a constraint, or accept that with the label %s"
+                        .formatted(service.name(), holder.displayName(), DataAdvice.PER_NODE)));
+  }
+
+  /** A service's trouble may be about another of its volumes. */
+  private Optional<Advice> trouble(LocalData data, List<Service> services) {
+    return services.stream()
+        .flatMap(
+            service ->
+                troubles
+                    .computeIfAbsent(
+                        service.name(),
+                        name ->
+                            new DataAdvice(state, pins, service)
+                                .trouble()
+                                .map(why -> name + ": " + why))
+                    .stream())
+        .filter(why -> Stream.of(" ", ", ").anyMatch(end -> why.contains(data.shown() + end)))
+        .findFirst()
+        .map(VolumeRows::plain);
+  }
+
+  private static Advice plain(String text) {
+    return new Advice(text, Optional.empty());
+  }
+
+  /** A node chooses its own name, which may be taken, or mean something to a shell. */
+  private String word(Node node) {
+    String name = node.displayName();
+    return name.matches("\\w[\\w.-]*")
+            && state.nodes().stream().filter(other -> other.displayName().equals(name)).count() == 1
+        ? name
+        : node.id().value();
+  }
+}

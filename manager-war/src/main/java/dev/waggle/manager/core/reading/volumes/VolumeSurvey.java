@@ -1,0 +1,187 @@
+package dev.waggle.manager.core.reading.volumes;
+
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.dispatch.data.DataReport.DataUser;
+import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.dispatch.data.DataReport.UsedMount;
+import dev.waggle.dispatch.data.DataReport.VolumeCopy;
+import dev.waggle.manager.core.deciders.data.DataSearch;
+import dev.waggle.manager.core.deciders.data.Inventory;
+import dev.waggle.manager.core.deciders.data.Sightings;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.slot.DataClaims;
+import dev.waggle.manager.core.state.slot.NodePins;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.manager.core.state.slot.VolumePins;
+import dev.waggle.model.api.VolumeListing;
+import dev.waggle.model.api.VolumeListing.Copy;
+import dev.waggle.model.api.VolumeListing.Presence;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the local data of a swarm: what to ask the nodes, and what their answers mean. */
+public final class VolumeSurvey {
+  private static final Comparator<Copy> BY_NAME =
+      Comparator.comparing(Copy::name).thenComparing(row -> row.nodes().names().get(0));
+  private static final Comparator<Copy> BY_IMPORTANCE =
+      Comparator.<Copy, Boolean>comparing(row -> row.advice().isEmpty())
+          .thenComparing(row -> !row.pinned())
+          .thenComparing(row -> row.services().total() == 0);
+
+  private final ClusterState state;
+  private final VolumePins pins;
+
+  /** By key: what pins and specs name. */
+  private final Map<String, LocalData> known = new TreeMap<>();
+
+  private final Map<String, List<Service>> mounters = new HashMap<>();
+
+  public VolumeSurvey(ClusterState state) {
+    this.state = state;
+    pins = VolumePins.of(state);
+    for (Node node : state.nodes()) {
+      Labels.pins(node.spec()).forEach(key -> known.put(key, NodePins.data(node, key)));
+    }
+    for (Service service : state.services()) {
+      for (LocalData data : DataClaims.mounted(service.spec())) {
+        if (!data.isBind() || pins.isPinned(data)) {
+          // A pin that an operator has set does not know its path.
+          known.merge(data.key(), data, (first, next) -> first.path().isPresent() ? first : next);
+          mounters.computeIfAbsent(data.key(), any -> new ArrayList<>()).add(service);
+        }
+      }
+    }
+  }
+
+  /** Also those of an older version, so that the listing names them. */
+  public List<Node> nodes() {
+    return state.nodes().stream()
+        .filter(
+            node -> !NodeStanding.hasLeft(state, node.id()) || !Labels.pins(node.spec()).isEmpty())
+        .toList();
+  }
+
+  public DataQuery query() {
+    DataQuery named = DataSearch.queryFor(List.copyOf(known.values()));
+    // A remote volume is reported only by its name, and its pin must not read as gone.
+    return new DataQuery(
+        Stream.concat(Stream.of(""), named.volumes().stream()).toList(),
+        named.paths(),
+        List.of(),
+        List.of());
+  }
+
+  public VolumeListing listing(Inventory inventory) {
+    Map<String, Map<String, DataPlace>> places = new TreeMap<>();
+    known.keySet().forEach(key -> places.put(key, new LinkedHashMap<>()));
+    Set<LocalData> shared =
+        paths()
+            .filter(data -> Sightings.of(state, inventory, data).shared())
+            .collect(Collectors.toSet());
+    Set<String> anonymous = new HashSet<>();
+    List<String> silent = new ArrayList<>();
+    for (Node node : nodes()) {
+      DataReport report = inventory.reports().get(node.id());
+      if (report == null) {
+        silent.add(inventory.whySilent(node));
+      } else {
+        collect(places, node, report, shared);
+        report.volumes().stream()
+            .filter(VolumeCopy::anonymous)
+            .forEach(one -> anonymous.add(one.name()));
+      }
+    }
+    List<Copy> rows = new ArrayList<>();
+    VolumeRows maker = new VolumeRows(state, pins, inventory);
+    int unused = 0;
+    for (var entry : places.entrySet()) {
+      String key = entry.getKey();
+      Collection<DataPlace> found = entry.getValue().values();
+      if (anonymous.contains(key)
+          && !known.containsKey(key)
+          && found.stream().allMatch(DataPlace::isUnused)) {
+        unused += found.size();
+      } else {
+        rows.addAll(maker.of(data(key), found, servicesOf(key)));
+      }
+    }
+    List<Copy> shown =
+        rows.stream().sorted(BY_IMPORTANCE).limit(VolumeListing.MAX_ROWS).sorted(BY_NAME).toList();
+    return new VolumeListing(
+        shown, rows.size() - shown.size(), unused, silent.stream().sorted().toList());
+  }
+
+  /** Adds to the places by key and storage, so that nodes with the same storage share a place. */
+  private void collect(
+      Map<String, Map<String, DataPlace>> places,
+      Node node,
+      DataReport report,
+      Set<LocalData> shared) {
+    Map<String, DataPlace> bySource = new HashMap<>();
+    Map<String, DataPlace> byPath = new HashMap<>();
+    for (VolumeCopy volume : report.volumes()) {
+      if (data(volume.name()).path().isEmpty()) {
+        bySource.put(volume.name(), place(places, volume.name(), report.storage(), volume.empty()));
+      }
+    }
+    for (LocalData data : paths().toList()) {
+      HostPath seen = Sightings.in(report, data);
+      if (seen.content() != Content.MISSING && seen.content() != Content.UNKNOWN) {
+        String storage = seen.network() || shared.contains(data) ? "shared" : seen.identity();
+        DataPlace place = place(places, data.key(), storage, seen.content() == Content.EMPTY);
+        bySource.put(data.source(), place);
+        byPath.put(seen.path(), place);
+      }
+    }
+    bySource.values().forEach(place -> place.nodes.add(node));
+    for (DataUser user : report.containers()) {
+      for (UsedMount mount : user.mounts()) {
+        Optional.ofNullable(bySource.get(mount.source()))
+            .ifPresent(place -> place.add(state, user, mount.writable()));
+        byPath.entrySet().stream()
+            .filter(path -> LocalData.overlap(path.getKey(), mount.source()))
+            .forEach(path -> path.getValue().add(state, user, false));
+      }
+    }
+  }
+
+  private static DataPlace place(
+      Map<String, Map<String, DataPlace>> places, String key, String storage, boolean empty) {
+    return places
+        .computeIfAbsent(key, any -> new LinkedHashMap<>())
+        .computeIfAbsent(storage, any -> new DataPlace(empty ? Presence.EMPTY : Presence.PRESENT));
+  }
+
+  private Stream<LocalData> paths() {
+    return known.values().stream().filter(data -> data.path().isPresent());
+  }
+
+  private LocalData data(String key) {
+    return known.getOrDefault(key, LocalData.volume(key));
+  }
+
+  private List<Service> servicesOf(String key) {
+    return Stream.concat(
+            mounters.getOrDefault(key, List.of()).stream(),
+            AnonymousVolumes.serviceOf(key).flatMap(state::serviceNamed).stream())
+        .toList();
+  }
+}

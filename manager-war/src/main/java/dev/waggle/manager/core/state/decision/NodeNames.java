@@ -1,0 +1,22 @@
+package dev.waggle.manager.core.state.decision;
+
+import dev.waggle.model.object.Node;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Nodes as a message lists them. */
+public final class NodeNames {
+  private static final int MOST = 10;
+
+  private NodeNames() {}
+
+  public static String of(List<Node> nodes) {
+    String first =
+        nodes.stream()
+            .map(Node::displayName)
+            .sorted()
+            .limit(MOST)
+            .collect(Collectors.joining(", "));
+    return nodes.size() > MOST ? first + " and " + (nodes.size() - MOST) + " more" : first;
+  }
+}

@@ -1,0 +1,52 @@
+package dev.waggle.manager.core.state.decision;
+
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.Rejection.StoreCode;
+import dev.waggle.model.policy.LabelFault;
+import dev.waggle.model.validation.Violation;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Faults of a spec as refusals. */
+public final class SpecFaults {
+  private SpecFaults() {}
+
+  /**
+   * Ends a request whose spec is faulty, before anything waits for the leader.
+   *
+   * @throws RejectedException with the fault, if there is one
+   */
+  public static void refuse(Optional<Violation> fault) {
+    fault.ifPresent(
+        found -> {
+          throw new RejectedException(rejection(found));
+        });
+  }
+
+  /** The fault with the status and decoration of who finds it in Docker. */
+  public static Rejection rejection(Violation fault) {
+    return switch (fault.kind()) {
+      case BAD_PARAMETER -> Rejection.badParameter(fault.text());
+      case INVALID_ARGUMENT -> Rejection.invalidArgument(fault.text());
+      case PERMISSION_DENIED -> new Rejection.ByStore(StoreCode.PERMISSION_DENIED, fault.text());
+      case UNIMPLEMENTED -> new Rejection.ByStore(StoreCode.UNIMPLEMENTED, fault.text());
+      case UNKNOWN -> new Rejection.ByStore(StoreCode.UNKNOWN, fault.text());
+    };
+  }
+
+  public static Rejection rejection(LabelFault fault) {
+    return Rejection.invalidArgument(fault.text());
+  }
+
+  /** Refuses the first faulty label that is not stored so already: older versions took any. */
+  public static Optional<Rejection> newLabel(
+      List<LabelFault> sent, Supplier<List<LabelFault>> stored) {
+    Set<LabelFault> known = sent.isEmpty() ? Set.of() : Set.copyOf(stored.get());
+    return sent.stream()
+        .filter(fault -> !known.contains(fault))
+        .findFirst()
+        .map(SpecFaults::rejection);
+  }
+}

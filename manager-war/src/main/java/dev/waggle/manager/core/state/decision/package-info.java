@@ -1,0 +1,3 @@
+/** The interfaces of commands and deciders, with their context and their results. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.manager.core.state.decision;

@@ -1,0 +1,130 @@
+package dev.waggle.manager.core.state.lookup;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.id.NetworkId;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Network;
+import dev.waggle.model.object.NetworkAttachment;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.NetworkAttachmentConfig;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The networks that a service names. */
+public final class NetworkTargets {
+  /** Every engine knows these by name, with or without an object of the swarm. */
+  private static final Set<String> OF_HOSTS = Set.of("bridge", "host", "none");
+
+  private NetworkTargets() {}
+
+  /** The spec with each network of the swarm by its id; what is unknown stays as it was named. */
+  public static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
+    return spec.withTaskTemplate(
+        spec.taskTemplate()
+            .map(task -> task.withNetworks(task.networks().map(all -> resolved(state, all)))));
+  }
+
+  private static List<NetworkAttachmentConfig> resolved(
+      ClusterState state, List<NetworkAttachmentConfig> named) {
+    return named.stream().map(config -> resolved(state, config)).toList();
+  }
+
+  private static NetworkAttachmentConfig resolved(
+      ClusterState state, NetworkAttachmentConfig config) {
+    List<Network> meant = meant(state, config);
+    return meant.size() == 1 ? config.withTarget(Optional.of(meant.get(0).id().value())) : config;
+  }
+
+  /** By the whole id, else by the name, else by the beginning of the id. */
+  private static List<Network> meant(ClusterState state, NetworkAttachmentConfig config) {
+    String target = config.target().orElse("");
+    Optional<Network> exact =
+        find(state, config)
+            .or(() -> state.networks().stream().filter(n -> n.name().equals(target)).findFirst());
+    return exact.isPresent() || target.isEmpty() || isOfHosts(config)
+        ? exact.stream().toList()
+        : state.networks().stream().filter(n -> n.id().value().startsWith(target)).toList();
+  }
+
+  /** Why a service cannot have the networks that the spec names or its ports need. */
+  public static Optional<Rejection> refusal(ClusterState state, ServiceSpec spec) {
+    boolean lacksIngress =
+        spec.endpointSpec().filter(EndpointSpec::needsIngress).isPresent()
+            && state.holdings().ingress().isEmpty()
+            && Features.isEnabled(state, Feature.OVERLAY_NETWORKS);
+    return spec.networksInForce().stream()
+        .filter(config -> !isOfHosts(config))
+        .flatMap(config -> refusal(config.target().orElse(""), meant(state, config)).stream())
+        .findFirst()
+        .or(
+            () ->
+                lacksIngress
+                    ? Optional.of(
+                        Rejection.failedPrecondition(
+                            "service needs ingress network, but no ingress network is present"))
+                    : Optional.empty());
+  }
+
+  private static Optional<Rejection> refusal(String target, List<Network> meant) {
+    if (meant.size() > 1) {
+      return Optional.of(Rejection.ambiguous("network", target, meant.size()));
+    } else if (meant.isEmpty()) { // Docker answers this with 500, not with 404.
+      return Optional.of(
+          new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, "network " + target + " not found"));
+    }
+    return meant.get(0).spec().isIngress()
+        ? Optional.of(
+            Rejection.invalidArgument(
+                "Service cannot be explicitly attached to the ingress network \""
+                    + meant.get(0).name()
+                    + "\""))
+        : Optional.empty();
+  }
+
+  /** Whether it names a network that every engine has. */
+  public static boolean isOfHosts(NetworkAttachmentConfig config) {
+    return config.target().filter(OF_HOSTS::contains).isPresent();
+  }
+
+  /** The network that a stored spec names. */
+  public static Optional<Network> find(ClusterState state, NetworkAttachmentConfig config) {
+    return config
+        .target()
+        .filter(Ids::isWellFormed)
+        .flatMap(id -> state.networks().get(new NetworkId(id)));
+  }
+
+  /**
+   * How a task is attached to those that exist, yet without addresses: ingress first, each network
+   * once.
+   */
+  public static List<NetworkAttachment> attachments(
+      ClusterState state, List<NetworkAttachmentConfig> named, Optional<EndpointSpec> endpoint) {
+    Map<NetworkId, NetworkAttachment> all = new LinkedHashMap<>();
+    endpoint
+        .filter(EndpointSpec::needsIngress)
+        .flatMap(needs -> state.holdings().ingress())
+        .ifPresent(
+            ingress ->
+                all.put(
+                    ingress.id(),
+                    new NetworkAttachment(ingress, List.of(), Optional.empty(), Optional.empty())));
+    for (NetworkAttachmentConfig config : named) {
+      find(state, config)
+          .ifPresent(
+              network ->
+                  all.putIfAbsent(
+                      network.id(),
+                      new NetworkAttachment(
+                          network, List.of(), config.aliases(), config.driverOpts())));
+    }
+    return List.copyOf(all.values());
+  }
+}

@@ -1,0 +1,139 @@
+package dev.waggle.manager.core.state.lookup;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.id.Ids;
+import dev.waggle.model.object.Config;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.spec.container.ConfigReference;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.spec.container.CredentialSpec;
+import dev.waggle.model.spec.container.Privileges;
+import dev.waggle.model.spec.container.SecretReference;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** Changes of the ids by which a service's spec names secrets and configs. */
+public final class PayloadReferences {
+  /** Well-formed, so that a spec passes its checks, and the id of nothing. */
+  private static final String UNKNOWN = "0".repeat(Ids.LENGTH);
+
+  /** The id that a reference is to have. */
+  private interface NewId {
+    Optional<String> of(Optional<String> id, String name);
+  }
+
+  private PayloadReferences() {}
+
+  /**
+   * The command for a spec that may name secrets and configs without their ids. They are looked up
+   * when it is decided, so they may have been created in the same transaction.
+   *
+   * @throws RejectedException when the spec is faulty
+   */
+  public static <R> Command<R> byName(ServiceSpec spec, Function<ServiceSpec, Command<R>> command) {
+    ServiceSpec tentative = resolved(ClusterState.empty(), spec);
+    Command<R> checked = command.apply(tentative);
+    return tentative.equals(spec)
+        ? checked
+        : (draft, context) -> command.apply(resolved(draft.state(), spec)).decide(draft, context);
+  }
+
+  /** The spec with ids only for the secrets and configs with these names. */
+  public static ServiceSpec withIdsOf(
+      ServiceSpec spec, Predicate<String> secrets, Predicate<String> configs) {
+    return mapped(
+        spec,
+        (id, name) -> id.filter(any -> secrets.test(name)),
+        (id, name) -> id.filter(any -> configs.test(name)));
+  }
+
+  /** The spec with ids only where the model has them. */
+  public static ServiceSpec withIdsAsIn(ServiceSpec model, ServiceSpec spec) {
+    ContainerSpec container = model.taskTemplateOrEmpty().containerOrEmpty();
+    return withIdsOf(
+        spec,
+        name ->
+            container.secretsOrEmpty().stream()
+                .anyMatch(
+                    used ->
+                        used.secretId().isPresent() && used.secretName().equals(Optional.of(name))),
+        name ->
+            container.configsOrEmpty().stream()
+                .anyMatch(
+                    used ->
+                        used.configId().isPresent()
+                            && used.configName().equals(Optional.of(name))));
+  }
+
+  /** The spec with the current id wherever it has only a name. */
+  public static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
+    return mapped(
+        spec,
+        orNamed(name -> state.secretNamed(name).map(Secret::key)),
+        orNamed(name -> state.configNamed(name).map(Config::key)));
+  }
+
+  private static NewId orNamed(Function<String, Optional<String>> named) {
+    return (id, name) ->
+        id.filter(given -> !given.isEmpty())
+            .or(() -> named.apply(name))
+            .or(() -> Optional.of(UNKNOWN));
+  }
+
+  /** The spec with {@code successor} wherever it has one of the former ids. */
+  public static ServiceSpec moved(ServiceSpec spec, Set<String> former, String successor) {
+    NewId next = (id, name) -> id.map(old -> former.contains(old) ? successor : old);
+    return changed(
+        mapped(spec, next, next),
+        container -> container.withPrivileges(container.privileges().map(p -> moved(p, next))));
+  }
+
+  private static Privileges moved(Privileges old, NewId next) {
+    return new Privileges(
+        old.credentialSpec()
+            .map(
+                c ->
+                    new CredentialSpec(next.of(c.config(), ""), c.file(), c.registry(), c.extra())),
+        old.selinuxContext(),
+        old.seccomp(),
+        old.appArmor(),
+        old.noNewPrivileges(),
+        old.extra());
+  }
+
+  private static ServiceSpec mapped(ServiceSpec spec, NewId secrets, NewId configs) {
+    return changed(
+        spec,
+        container ->
+            container
+                .withSecrets(
+                    container
+                        .secrets()
+                        .map(all -> all.stream().map(r -> with(r, secrets)).toList()))
+                .withConfigs(
+                    container
+                        .configs()
+                        .map(all -> all.stream().map(r -> with(r, configs)).toList())));
+  }
+
+  private static ServiceSpec changed(ServiceSpec spec, UnaryOperator<ContainerSpec> change) {
+    return spec.withTaskTemplate(
+        spec.taskTemplate().map(task -> task.withContainerSpec(task.containerSpec().map(change))));
+  }
+
+  private static SecretReference with(SecretReference old, NewId next) {
+    Optional<String> id = next.of(old.secretId(), old.secretName().orElse(""));
+    return new SecretReference(old.file(), id, old.secretName(), old.extra());
+  }
+
+  private static ConfigReference with(ConfigReference old, NewId next) {
+    Optional<String> id = next.of(old.configId(), old.configName().orElse(""));
+    return new ConfigReference(old.file(), old.runtime(), id, old.configName(), old.extra());
+  }
+}

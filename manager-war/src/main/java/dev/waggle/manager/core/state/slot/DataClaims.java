@@ -1,0 +1,105 @@
+package dev.waggle.manager.core.state.slot;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** The data that the specs of pinned services name, whether or not it has a node yet. */
+public final class DataClaims {
+  /** What one task mounts. */
+  private record Claim(Service service, List<LocalData> data) {}
+
+  private final NavigableMap<String, List<Claim>> bySource = new TreeMap<>();
+
+  DataClaims(ClusterState state) {
+    for (Service service : state.servicesWithPolicies()) {
+      if (service.policies().pinned()) {
+        slots(service.spec())
+            .forEach(slot -> add(new Claim(service, of(service.spec(), service.policies(), slot))));
+      }
+    }
+  }
+
+  private void add(Claim claim) {
+    claim
+        .data()
+        .forEach(
+            data -> bySource.computeIfAbsent(data.source(), any -> new ArrayList<>()).add(claim));
+  }
+
+  /** What these policies pin of a slot's mounts. */
+  public static List<LocalData> of(ServiceSpec spec, Policies policies, long slot) {
+    return mounted(spec, slot).stream()
+        .filter(data -> policies.pinned() && policies.volumeRules().covers(data))
+        .toList();
+  }
+
+  public static List<LocalData> mounted(ServiceSpec spec, long slot) {
+    return LocalData.of(spec.nameOrEmpty(), spec.taskTemplateOrEmpty(), slot);
+  }
+
+  /** The data of all slots. */
+  public static List<LocalData> mounted(ServiceSpec spec) {
+    return slots(spec).flatMap(slot -> mounted(spec, slot).stream()).distinct().toList();
+  }
+
+  /** The slots whose data differs: mostly only the first. */
+  public static Stream<Long> slots(ServiceSpec spec) {
+    boolean alike = spec.replicas() <= 1 || mounted(spec, 1).equals(mounted(spec, 2));
+    return LongStream.rangeClosed(
+            1, alike ? 1 : Math.min(spec.replicas(), VolumePins.MOST_ON_A_NODE))
+        .boxed();
+  }
+
+  boolean isEmpty() {
+    return bySource.isEmpty();
+  }
+
+  boolean has(LocalData data) {
+    return bySource.containsKey(data.source());
+  }
+
+  /** The data of one task, and all that is connected to it through pinned services. */
+  public DataGroup groupOf(Optional<Service> service, List<LocalData> own) {
+    Map<String, LocalData> data = new LinkedHashMap<>();
+    Map<String, Service> services = new TreeMap<>();
+    service.ifPresent(first -> services.put(first.name(), first));
+    Deque<LocalData> open = new ArrayDeque<>(own);
+    while (!open.isEmpty()) {
+      LocalData next = open.remove();
+      if (data.putIfAbsent(next.key(), next) == null) {
+        for (Claim claim : overlapping(next.source())) {
+          services.put(claim.service().name(), claim.service());
+          open.addAll(claim.data());
+        }
+      }
+    }
+    return new DataGroup(List.copyOf(data.values()), List.copyOf(services.values()));
+  }
+
+  /** Of the source itself, of the directories above it, and of those below. */
+  private List<Claim> overlapping(String source) {
+    List<Claim> found = new ArrayList<>();
+    for (int end = source.length(); end > 0; end = source.lastIndexOf('/', end - 1)) {
+      found.addAll(bySource.getOrDefault(source.substring(0, end), List.of()));
+    }
+    bySource
+        .subMap(source + "/", source + "/" + Character.MAX_VALUE)
+        .values()
+        .forEach(found::addAll);
+    return found;
+  }
+}

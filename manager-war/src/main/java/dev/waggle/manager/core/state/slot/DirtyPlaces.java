@@ -1,0 +1,70 @@
+package dev.waggle.manager.core.state.slot;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The places that a round has to check: those of changed tasks, or all of a changed service. */
+public final class DirtyPlaces {
+  private DirtyPlaces() {}
+
+  /** Each with all its tasks, of which it may have none left. */
+  public static SortedMap<Place, List<Task>> of(Draft draft, Service service) {
+    ClusterState state = draft.state();
+    if (draft.isWhollyDirty(service.id())) {
+      return Place.group(service, state.tasksOf(service.id()));
+    }
+    SortedMap<Place, List<Task>> places = new TreeMap<>();
+    for (Task task : draft.dirtyTasks(service.id())) {
+      places.computeIfAbsent(Place.of(service, task), place -> place.tasks(state, service.id()));
+    }
+    return places;
+  }
+
+  /** Their tasks. A service that is gone has no places, so of it only the changed tasks. */
+  public static List<Task> tasks(Draft draft, ServiceId id) {
+    return draft.inDirtySlots(id, () -> read(draft, id));
+  }
+
+  /** Those with several tasks, or with one that has ended. */
+  public static SortedMap<Place, List<Task>> withHistory(Draft draft, Service service) {
+    List<Task> tasks = tasks(draft, service.id());
+    Set<Place> seen = new HashSet<>();
+    Set<Place> found = new HashSet<>();
+    for (Task task : tasks) {
+      Place place = Place.of(service, task);
+      if (!seen.add(place) || task.state().isTerminal()) {
+        found.add(place);
+      }
+    }
+    return Place.group(
+        service, tasks.stream().filter(task -> found.contains(Place.of(service, task))).toList());
+  }
+
+  private static List<Task> read(Draft draft, ServiceId id) {
+    ClusterState state = draft.state();
+    if (draft.isWhollyDirty(id)) {
+      return state.tasksOf(id);
+    }
+    return state
+        .services()
+        .get(id)
+        .map(service -> of(draft, service).values().stream().flatMap(List::stream))
+        .orElseGet(
+            () ->
+                draft.dirtyTasks(id).stream()
+                    .map(Task::id)
+                    .distinct()
+                    .flatMap(task -> state.tasks().get(task).stream()))
+        .sorted(Comparator.comparing(Task::id))
+        .toList();
+  }
+}

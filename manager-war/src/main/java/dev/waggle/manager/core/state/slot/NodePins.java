@@ -1,0 +1,131 @@
+package dev.waggle.manager.core.state.slot;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.node.PinNote;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** The pins of one node: its labels, and the notes beside them. */
+public final class NodePins {
+  private NodePins() {}
+
+  public static boolean has(Node node, String key) {
+    return node.spec().labelsOrEmpty().containsKey(Label.PIN.key() + key);
+  }
+
+  public static PinNote note(Node node, String key) {
+    return notes(node).getOrDefault(key, PinNote.NONE);
+  }
+
+  /** Whether the node has a pin for data that is known to have existed there. */
+  public static boolean isWritten(Node node, String key) {
+    return has(node, key) && !note(node, key).unwritten();
+  }
+
+  /** What the pin stands for, also if no service mounts it. */
+  public static LocalData data(Node node, String key) {
+    Optional<String> path = note(node, key).path();
+    return new LocalData(
+        key, path.filter(any -> LocalData.isKeyOfPath(key)).orElse(key), path, "", true);
+  }
+
+  /** With a pin for data that is known to be there. */
+  public static Node withWritten(Node node, LocalData data) {
+    return with(node, data.key(), new PinNote(data.path(), false, false));
+  }
+
+  /** With a pin for data that a task may still have to create. */
+  public static Node withUnwritten(Node node, LocalData data) {
+    return with(node, data.key(), new PinNote(data.path(), true, note(node, data.key()).manual()));
+  }
+
+  private static Node with(Node node, String key, PinNote note) {
+    if (has(node, key) && note(node, key).equals(note)) {
+      return node;
+    }
+    Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
+    labels.putIfAbsent(Label.PIN.key() + key, "here");
+    return noted(node.withSpec(node.spec().withLabels(labels)), Map.of(key, note));
+  }
+
+  public static Node without(Node node, String key) {
+    Map<String, String> labels = new TreeMap<>(node.spec().labelsOrEmpty());
+    labels.remove(Label.PIN.key() + key);
+    return noted(node.withSpec(node.spec().withLabels(labels)), Map.of());
+  }
+
+  /**
+   * The node after a client's update. An operator may pin a volume before it exists. But the pin of
+   * a service that is scaled to 0 was moved, and its data must have come along.
+   */
+  public static Node relabelled(ClusterState state, Node before, Node after) {
+    return noted(
+        after,
+        Labels.pins(after.spec()).stream()
+            .filter(key -> !has(before, key) && !isOfStopped(state, key))
+            .collect(
+                Collectors.toMap(key -> key, key -> new PinNote(Optional.empty(), true, true))));
+  }
+
+  private static boolean isOfStopped(ClusterState state, String key) {
+    return state.servicesWithPolicies().stream()
+        .map(Service::spec)
+        .filter(spec -> spec.isReplicated() && spec.replicas() == 0)
+        .anyMatch(
+            spec ->
+                AnonymousVolumes.serviceOf(key).equals(spec.name())
+                    || DataClaims.mounted(spec).stream().anyMatch(data -> data.key().equals(key)));
+  }
+
+  /** Stores the node if the change makes a difference. */
+  public static void change(Draft draft, Instant now, NodeId id, UnaryOperator<Node> change) {
+    draft
+        .state()
+        .nodes()
+        .get(id)
+        .flatMap(node -> Optional.of(change.apply(node)).filter(next -> !next.equals(node)))
+        .ifPresent(next -> draft.byPolicy(Label.VOLUMES, () -> draft.put(next.withUpdatedAt(now))));
+  }
+
+  /** How an operator takes a service and its data off the node. */
+  public static String howToMove(Node node, LocalData data) {
+    return "To run it elsewhere, scale it to 0, copy the data, and move the pin: \"docker node update --label-rm %s %s\", then \"%s\""
+        .formatted(Label.PIN.key() + data.key(), node.id(), command(List.of(data)));
+  }
+
+  /** The command by which an operator says where data is. */
+  public static String command(List<LocalData> data) {
+    return data.stream()
+        .map(one -> " --label-add " + Label.PIN.key() + one.key() + "=here")
+        .distinct()
+        .limit(10)
+        .collect(Collectors.joining("", "docker node update", " NODE"));
+  }
+
+  private static Map<String, PinNote> notes(Node node) {
+    return node.bookkeeping().pins().orElse(Map.of());
+  }
+
+  private static Node noted(Node node, Map<String, PinNote> more) {
+    Map<String, PinNote> notes = new TreeMap<>(notes(node));
+    notes.putAll(more);
+    notes
+        .entrySet()
+        .removeIf(pin -> !has(node, pin.getKey()) || pin.getValue().equals(PinNote.NONE));
+    return node.withBookkeeping(
+        node.bookkeeping().withPins(Optional.of(notes).filter(any -> !notes.isEmpty())));
+  }
+}

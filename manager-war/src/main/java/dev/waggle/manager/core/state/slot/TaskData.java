@@ -1,0 +1,137 @@
+package dev.waggle.manager.core.state.slot;
+
+import dev.waggle.dispatch.data.DataGuard;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.task.TaskState;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The local data of one task, as far as its spec and its own node tell. */
+public record TaskData(ClusterState state, Task task) {
+  /** The service's labels count, also for its older tasks. */
+  public Policies policies() {
+    return service()
+        .map(Service::policies)
+        .or(() -> state.specOf(task).flatMap(RetainedSpec::policies))
+        .orElse(Policies.NONE);
+  }
+
+  public Optional<Service> service() {
+    return task.serviceId().flatMap(state.services()::get);
+  }
+
+  /** All that it mounts and that outlasts it. */
+  public List<LocalData> mounted() {
+    return Stream.concat(declared().stream(), kept().stream()).toList();
+  }
+
+  public boolean mounts(LocalData data) {
+    return mounted().stream().anyMatch(own -> own.key().equals(data.key()));
+  }
+
+  List<LocalData> declared() {
+    return state
+        .specOf(task)
+        .map(spec -> LocalData.of(spec.serviceName(), spec.taskTemplate(), task.slot()))
+        .orElse(List.of());
+  }
+
+  /** Its anonymous volumes that the slot keeps. A node can name no other slot's. */
+  public List<LocalData> kept() {
+    return task.anonymousVolumes().stream().filter(this::isOfSlot).map(LocalData::volume).toList();
+  }
+
+  private boolean isOfSlot(String volume) {
+    return state
+        .specOf(task)
+        .filter(spec -> AnonymousVolumes.isOfSlot(volume, spec.serviceName(), task.slot()))
+        .isPresent();
+  }
+
+  boolean pinsKept() {
+    return keepsAnonymous(policies(), false)
+        && !policies().volumeRules().sharesAnonymous()
+        && service().map(VolumePins::follows).orElse(true);
+  }
+
+  /** What its own labels pin to the node where it starts. */
+  public List<LocalData> claimed() {
+    Policies policies = policies();
+
+    return Stream.concat(
+            policies.pinned()
+                ? declared().stream().filter(policies.volumeRules()::covers)
+                : Stream.empty(),
+            pinsKept() ? kept().stream() : Stream.<LocalData>empty())
+        .toList();
+  }
+
+  /**
+   * @param unlabelled the answer without a label: pins of the slot outlast a rollback, and a client
+   *     that drops the label
+   */
+  static boolean keepsAnonymous(Policies policies, boolean unlabelled) {
+    return !ignoresPins(policies) && policies.volumeRules().keepsAnonymous().orElse(unlabelled);
+  }
+
+  public static boolean ignoresPins(Policies policies) {
+    return policies.volumeRules().perNode() && !policies.pinned();
+  }
+
+  /** Whether the next task of its slot must wait for its end, whatever the update's order is. */
+  public boolean isSoleWriter() {
+    Policies policies = policies();
+    if (policies.volumeRules().overlap() || ignoresPins(policies)) {
+      return false;
+    }
+    // Until it runs, its node may not have told of its image's volumes.
+    return (keepsAnonymous(policies, false) && task.state().isBefore(TaskState.RUNNING))
+        || (keepsAnonymous(policies, true) && !kept().isEmpty())
+        || pinnedHere().anyMatch(LocalData::writable);
+  }
+
+  private Stream<LocalData> pinnedHere() {
+    return Stream.concat(
+        claimed().stream(),
+        declared().stream()
+            .filter(data -> node().filter(own -> NodePins.has(own, data.key())).isPresent()));
+  }
+
+  private Optional<Node> node() {
+    return task.nodeId().flatMap(state.nodes()::get);
+  }
+
+  /** What its node is told. */
+  public Optional<DataGuard> guard() {
+    Node node = node().orElse(null);
+    if (node == null || ignoresPins(policies())) {
+      return Optional.empty();
+    }
+    List<String> ofSlot = Labels.pins(node.spec()).stream().filter(this::isOfSlot).toList();
+    boolean keeps = keepsAnonymous(policies(), !ofSlot.isEmpty());
+    List<String> pinned =
+        Stream.concat(pinnedHere().map(LocalData::key), ofSlot.stream().filter(any -> keeps))
+            .distinct()
+            .toList();
+    List<String> expected = pinned.stream().filter(key -> NodePins.isWritten(node, key)).toList();
+    return Optional.of(new DataGuard(pinned, expected, keeps))
+        .filter(any -> keeps || !pinned.isEmpty());
+  }
+
+  /** Whether its container is known to have run, so that all its data exists. */
+  public boolean hasRun() {
+    return task.state() == TaskState.RUNNING
+        || task.state() == TaskState.COMPLETE
+        || task.bookkeeping().startedAtMillis().isPresent()
+        || task.status().containerStatus().filter(container -> container.pid() > 0).isPresent();
+  }
+}

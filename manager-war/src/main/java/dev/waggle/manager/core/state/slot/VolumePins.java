@@ -1,0 +1,194 @@
+package dev.waggle.manager.core.state.slot;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.RetainedSpec;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.AnonymousVolumes;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.spec.service.ServiceMode;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.task.TaskState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Which node has which pinned data: by its label, or until then by a task that is bound there. */
+public final class VolumePins {
+  public static final int MOST_ON_A_NODE = 1_000;
+
+  private final ClusterState state;
+  private final NavigableMap<String, Node> holders = new TreeMap<>();
+  private final Map<NodeId, Integer> counts = new HashMap<>();
+  private final DataClaims claims;
+
+  private VolumePins(ClusterState state, DataClaims claims) {
+    this.state = state;
+    this.claims = claims;
+  }
+
+  public static VolumePins of(ClusterState state) {
+    VolumePins pins = new VolumePins(state, new DataClaims(state));
+    state.nodes().forEach(node -> Labels.pins(node.spec()).forEach(key -> pins.take(key, node)));
+    state.servicesWithPolicies().stream()
+        .filter(service -> service.policies().pinned())
+        .forEach(service -> pins.takeTasksOf(service.id(), TaskData::claimed));
+    return pins;
+  }
+
+  /** Where live tasks mount data without a pin: a deploy may pin a database after its backup. */
+  public VolumePins inUse() {
+    VolumePins pins = new VolumePins(state, claims);
+    state.retainedSpecs().stream()
+        .filter(spec -> !spec.taskTemplate().containerOrEmpty().mountsOrEmpty().isEmpty())
+        .map(RetainedSpec::serviceId)
+        .distinct()
+        .filter(id -> state.services().get(id).map(VolumePins::follows).orElse(true))
+        .forEach(service -> pins.takeTasksOf(service, TaskData::mounted));
+    return pins;
+  }
+
+  private void takeTasksOf(ServiceId service, Function<TaskData, List<LocalData>> which) {
+    for (Task task : state.tasksOf(service)) {
+      boundTo(state, task).ifPresent(node -> take(which.apply(new TaskData(state, task)), node));
+    }
+  }
+
+  /**
+   * The node on which the task may run. One that was given up on a lost node counts no more, or
+   * nobody could take the pin off that node.
+   */
+  public static Optional<Node> boundTo(ClusterState state, Task task) {
+    return task.nodeId()
+        .filter(any -> !task.state().isBefore(TaskState.ASSIGNED) && !task.state().isTerminal())
+        .filter(node -> DesiredState.isWanted(task) || !NodeStanding.isLost(state, node))
+        .flatMap(state.nodes()::get);
+  }
+
+  /** Whether its tasks go where pinned data is that they mount, whoever has pinned it. */
+  public static boolean follows(Service service) {
+    Policies policies = service.policies();
+    return policies.pinned()
+        || (!policies.volumeRules().perNode()
+            && policies.autoscale().isEmpty()
+            && isSingle(service.spec()));
+  }
+
+  /** A job, or one replica: nothing is lost if it does not spread. */
+  public static boolean isSingle(ServiceSpec spec) {
+    return spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob
+        || (spec.isReplicated() && spec.replicas() <= 1);
+  }
+
+  public boolean isEmpty() {
+    return holders.isEmpty() && claims.isEmpty();
+  }
+
+  public DataClaims claims() {
+    return claims;
+  }
+
+  /** The data that ties the task to a node, or will once it has one. */
+  public List<LocalData> ties(Task task) {
+    TaskData own = new TaskData(state, task);
+    Stream<LocalData> handedOn =
+        task.dataHint().kept().stream()
+            .filter(any -> task.state().isBefore(TaskState.ASSIGNED) && own.pinsKept())
+            .map(LocalData::volume);
+    return Stream.concat(
+            own
+                .service()
+                .map(service -> ties(service, own.declared(), task.slot()))
+                .orElseGet(own::claimed)
+                .stream(),
+            handedOn)
+        .distinct()
+        .toList();
+  }
+
+  /** The same for a new task in that slot. */
+  public List<LocalData> ties(Service service, long slot) {
+    return ties(service, DataClaims.mounted(service.spec(), slot), slot);
+  }
+
+  private List<LocalData> ties(Service service, List<LocalData> mounted, long slot) {
+    Policies policies = service.policies();
+    String prefix = AnonymousVolumes.prefix(service.name(), slot);
+    return Stream.concat(
+            mounted.stream()
+                .filter(
+                    data ->
+                        follows(service)
+                            && ((isPinned(data) && !isNamesake(service.spec(), data))
+                                || (policies.pinned() && policies.volumeRules().covers(data)))),
+            holders.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream()
+                .filter(
+                    key ->
+                        TaskData.keepsAnonymous(policies, true)
+                            && AnonymousVolumes.serviceOf(key).isPresent())
+                .map(LocalData::volume))
+        .toList();
+  }
+
+  /** Paths such as {@code /data} recur: one on a node that the spec excludes is not its own. */
+  public boolean isNamesake(ServiceSpec spec, LocalData data) {
+    return data.isBind()
+        && holder(data).filter(DataGroup.allowedFor(List.of(spec)).negate()).isPresent();
+  }
+
+  /** Whether it has a node, or a pinned service will give it one. */
+  public boolean isPinned(LocalData data) {
+    return holders.containsKey(data.key()) || claims.has(data);
+  }
+
+  /** Those of the data that have no node get this one. */
+  public void take(List<LocalData> data, Node node) {
+    data.forEach(one -> take(one.key(), node));
+  }
+
+  private void take(String key, Node node) {
+    if (holders.putIfAbsent(key, node) == null) {
+      counts.merge(node.id(), 1, Integer::sum);
+    }
+  }
+
+  public Optional<Node> holder(LocalData data) {
+    return Optional.ofNullable(holders.get(data.key()));
+  }
+
+  public List<LocalData> withoutNode(List<LocalData> data) {
+    return data.stream().filter(one -> holder(one).isEmpty()).toList();
+  }
+
+  /** Why a task with this data may not run on the node. */
+  public Optional<String> refusal(List<LocalData> data, Node node) {
+    int more = withoutNode(data).size();
+    boolean full = more > 0 && counts.getOrDefault(node.id(), 0) + more > MOST_ON_A_NODE;
+    return data.stream()
+        .flatMap(
+            one ->
+                holder(one)
+                    .filter(other -> !other.id().equals(node.id()))
+                    .map(other -> has(other, one))
+                    .stream())
+        .findFirst()
+        .or(
+            () ->
+                Optional.of(node.displayName() + " has reached the limit of 1,000 pinned volumes")
+                    .filter(any -> full));
+  }
+
+  public static String has(Node node, LocalData data) {
+    return node.displayName() + " has " + data.shown();
+  }
+}

@@ -1,0 +1,71 @@
+package dev.waggle.manager.core.state.usage;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Table;
+import dev.waggle.manager.core.state.slot.NodeStanding;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.usage.Measure;
+import dev.waggle.model.usage.Use;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/**
+ * All that the leader knows of usage at one moment. Immutable, so any thread may read it.
+ *
+ * @param nowMillis cluster time
+ * @param samples of each node, the newest first
+ */
+public record Figures(
+    long nowMillis,
+    Table<NodeId, List<NodeSample>> samples,
+    Table<ServiceId, Hour> serviceHours,
+    Table<NodeId, Hour> nodeHours) {
+  public static final Figures NONE = new Figures(0, Table.empty(), Table.empty(), Table.empty());
+
+  /** An older figure is missing. */
+  public static final long FRESH_MILLIS = 30_000;
+
+  public Figures at(long millis) {
+    return new Figures(millis, samples, serviceHours, nodeHours);
+  }
+
+  public Optional<NodeSample> newest(NodeId node) {
+    return samples.get(node).map(all -> all.get(0)).filter(this::isFresh);
+  }
+
+  public Use use(Task task) {
+    return task.nodeId().flatMap(this::newest).map(sample -> sample.use(task)).orElse(Use.UNKNOWN);
+  }
+
+  /** The mean of an autoscaled task's fresh samples since then. */
+  public OptionalDouble mean(Task task, Measure measure, long sinceMillis) {
+    return task.nodeId().flatMap(samples::get).orElse(List.of()).stream()
+        .filter(sample -> isFresh(sample) && sample.atMillis() >= sinceMillis)
+        .flatMapToLong(sample -> measure.of(sample.use(task)).stream())
+        .average();
+  }
+
+  /** Of those of the tasks that have a figure. */
+  public LongSummaryStatistics summary(List<Task> tasks, Measure measure) {
+    LongSummaryStatistics summary = new LongSummaryStatistics();
+    tasks.forEach(task -> measure.of(use(task)).ifPresent(summary));
+    return summary;
+  }
+
+  /** Those that use something. The last word of a task on a lost node is "running", too. */
+  public static List<Task> running(ClusterState state, List<Task> tasks) {
+    return tasks.stream()
+        .filter(task -> task.state() == TaskState.RUNNING && task.serviceId().isPresent())
+        .filter(task -> task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent())
+        .toList();
+  }
+
+  private boolean isFresh(NodeSample sample) {
+    return nowMillis - sample.atMillis() < FRESH_MILLIS;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.waggle.manager.core.state.usage;
+
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.usage.DiskUse;
+import dev.waggle.model.usage.UsageReport;
+import dev.waggle.model.usage.Use;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * A node's report, with only what the node can know.
+ *
+ * @param atMillis cluster time of its arrival: no agent's clock counts
+ */
+public record NodeSample(
+    long atMillis, Use machine, Use size, Optional<DiskUse> disk, Map<TaskId, Use> tasks) {
+  /** 17,000 processors or 16 TB. No sum of such figures overflows. */
+  private static final long MOST = 1L << 44;
+
+  static NodeSample of(ClusterState state, NodeId node, UsageReport report, long atMillis) {
+    Map<TaskId, Use> own = new HashMap<>();
+    for (Task task : state.tasksOn(node)) {
+      Use use = report.tasks().get(task.id());
+      if (use != null) {
+        own.put(task.id(), credible(use));
+      }
+    }
+    return new NodeSample(
+        atMillis,
+        credible(report.machine()),
+        credible(report.size()),
+        report
+            .disk()
+            .filter(
+                disk ->
+                    disk.usedBytes() >= 0
+                        && disk.totalBytes() > 0
+                        && disk.usedBytes() <= disk.totalBytes()),
+        Map.copyOf(own));
+  }
+
+  private static Use credible(Use use) {
+    return Use.by(
+        measure -> {
+          long amount = measure.of(use).orElse(-1);
+          return amount >= 0 && amount <= MOST ? measure.of(use) : OptionalLong.empty();
+        });
+  }
+
+  /** Only the autoscaler reads a sample that is not the newest. */
+  NodeSample aged(ClusterState state) {
+    Map<TaskId, Use> scaling = new HashMap<>(tasks);
+    scaling
+        .keySet()
+        .removeIf(
+            id ->
+                state
+                    .tasks()
+                    .get(id)
+                    .flatMap(Task::serviceId)
+                    .flatMap(state.servicesWithPolicies()::get)
+                    .flatMap(service -> service.policies().autoscale())
+                    .isEmpty());
+    return new NodeSample(atMillis, machine, size, disk, Map.copyOf(scaling));
+  }
+
+  Use use(Task task) {
+    return tasks.getOrDefault(task.id(), Use.UNKNOWN);
+  }
+}

@@ -1,0 +1,171 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import static dev.waggle.manager.core.Clusters.service;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ImageQuestion;
+import dev.waggle.manager.core.membership.cluster.SettingsChange;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryRows;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.StoredObject;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.object.node.RemovedImages;
+import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.model.validation.ImageReference;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ImageCleanupTest {
+  private static final NodeId W1 = World.node("w1");
+  private static final String HEX = "0123456789abcdef".repeat(4);
+
+  private final World world = new World().withWorkers("w1");
+  private final ImageCleanup cleanup = new ImageCleanup();
+
+  private void put(StoredObject object) {
+    Draft draft = new Draft(world.state);
+    draft.put(object);
+    world.commit(draft);
+  }
+
+  private void set(boolean on) {
+    world
+        .run(
+            new SettingsChange(
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.of(on),
+                    Optional.of(Duration.ofHours(1)),
+                    Optional.empty())
+                .command())
+        .orThrow();
+  }
+
+  private void label(String value) {
+    Node node = world.stored("w1");
+    put(node.withSpec(node.spec().withLabels(Optional.of(Map.of(Label.CLEANUP.key(), value)))));
+  }
+
+  private List<String> unused(String... names) {
+    List<ImageQuestion.Image> images =
+        Stream.of(names)
+            .map(name -> new ImageQuestion.Image(name, List.of("other", ImageReference.key(name))))
+            .toList();
+    return cleanup
+        .answer(world.state, 1, W1, new ImageQuestion(1, images, RemovedImages.NONE))
+        .ids();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,,0", "true,,1", "false,auto,1", "true,never,0", "true,faulty,0"})
+  void the_label_overrides_the_setting(boolean setting, String label, int released) {
+    set(setting);
+    Optional.ofNullable(label).ifPresent(this::label);
+    assertThat(unused("app")).hasSize(released);
+  }
+
+  @Test
+  void nothing_is_released_or_stored_while_older_managers_may_lead() {
+    label("auto");
+    assertThat(unused("app")).isEmpty();
+    assertThat(rows(1, 1)).isEmpty();
+  }
+
+  @Test
+  void nothing_is_released_while_a_restore_holds() {
+    set(true);
+    Cluster cluster = world.state.cluster().orElseThrow();
+    put(
+        cluster.withBookkeeping(
+            cluster
+                .bookkeeping()
+                .withRestoration(
+                    Optional.of(
+                        new Cluster.Restoration(
+                            World.WALL, Optional.empty(), true, Optional.empty(), false)))));
+    assertThat(unused("app")).isEmpty();
+  }
+
+  @Test
+  void current_and_previous_specs_and_live_tasks_keep_their_images() {
+    set(true);
+    assertThat(unused("app:3")).hasSize(1);
+    put(service("app").image("app:3").previously(service("app").image("app:2")).build());
+    world.put(ContainerSpec.of("app:0"), World.task("t1", "w1", TaskState.ASSIGNED));
+    assertThat(unused("app:0", "app:1", "app:2", "app:3")).containsExactly("app:1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "app,docker.io/library/app:latest,0",
+    "app:1@sha256:#,app@sha256:#,0",
+    "0123456789ab,sha256:#,0",
+    "app:1@sha256:#,app:1,1",
+    "host:5000/app,app,1"
+  })
+  void names_are_compared_as_an_engine_resolves_them(String spec, String pulled, int released) {
+    set(true);
+    put(service("app").image(spec.replace("#", HEX)).build());
+    assertThat(unused(pulled.replace("#", HEX))).hasSize(released);
+  }
+
+  private List<String> rows(long count, long megabytes) {
+    Draft draft = new Draft(world.state);
+    ImageCleanup.store(W1, new RemovedImages(count, megabytes << 20))
+        .decide(draft, world.context());
+    Applied entry =
+        StateReducer.apply(
+            world.state, world.state.appliedIndex() + 1, 1, draft.toTransaction(1, world.now));
+    world.commit(draft);
+    return HistoryRows.of(
+            new HistoryLine(world.state.cluster().orElseThrow().id(), new Epoch(1, "nonce")),
+            entry,
+            World.WALL)
+        .stream()
+        .map(row -> row.by().orElse("") + " " + row.facts().message().orElse(""))
+        .toList();
+  }
+
+  @Test
+  void a_sweep_is_one_row_however_often_it_is_reported() {
+    set(true);
+    assertThat(rows(2, 30)).containsExactly("dev.waggle.cleanup removed 2 unused images (30 MB)");
+    assertThat(rows(2, 30)).isEmpty();
+    assertThat(rows(3, 50)).containsExactly("dev.waggle.cleanup removed 1 unused image (20 MB)");
+    assertThat(rows(1, 10)).containsExactly("dev.waggle.cleanup removed 1 unused image (10 MB)");
+  }
+
+  @Test
+  void a_full_disk_is_a_warning_that_says_what_to_do() {
+    Map<NodeId, ShownStatus> shown =
+        Map.of(
+            W1,
+            new ShownStatus(NodeState.READY, "other; " + ImageQuestion.DISK_PRESSURE),
+            World.M1,
+            new ShownStatus(NodeState.READY, "other"));
+    assertThat(ImageCleanup.warnings(world.state, shown))
+        .singleElement()
+        .asString()
+        .contains("On " + W1 + " the", "dev.waggle.cleanup=auto");
+    set(true);
+    assertThat(ImageCleanup.warnings(world.state, shown))
+        .singleElement()
+        .asString()
+        .contains("docker system df");
+  }
+}

@@ -1,0 +1,41 @@
+package dev.waggle.manager.core.agents.dispatch;
+
+import static dev.waggle.manager.core.agents.dispatch.World.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.NodeFaults;
+import dev.waggle.model.id.NodeId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A term can last for months, while machines come and go every hour. */
+class RemovedNodesTest {
+  private static final NodeId MEMBER = node("w1");
+  private static final List<NodeId> REMOVED = List.of(node("w2"), node("w3"));
+
+  private final World world = new World().withWorkers("w1");
+  private final Sessions sessions = new Sessions();
+
+  @Test
+  void their_faults_are_forgotten() {
+    HalfAlive halfAlive = new HalfAlive(sessions, new NodeLiveness());
+    halfAlive.heard(MEMBER, NodeFaults.NONE, world.now);
+    REMOVED.forEach(node -> halfAlive.heard(node, NodeFaults.NONE, world.now));
+
+    halfAlive.tick(world.state, false, true, world.now);
+
+    assertThat(REMOVED).allMatch(node -> halfAlive.faults(node).isEmpty());
+    assertThat(halfAlive.faults(MEMBER)).isPresent();
+  }
+
+  @Test
+  void the_claims_of_their_clones_are_forgotten() {
+    sessions.claimed(MEMBER, world.now);
+    REMOVED.forEach(node -> sessions.claimed(node, world.now));
+
+    sessions.forgetRemoved(world.state);
+
+    assertThat(REMOVED).allMatch(node -> sessions.claimedAt(node).isEmpty());
+    assertThat(sessions.claimedAt(MEMBER)).isPresent();
+  }
+}

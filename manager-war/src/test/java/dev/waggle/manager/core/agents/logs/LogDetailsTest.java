@@ -1,0 +1,35 @@
+package dev.waggle.manager.core.agents.logs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.logs.LogPiece;
+import dev.waggle.dispatch.logs.LogSelection;
+import dev.waggle.manager.core.Clusters;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class LogDetailsTest {
+  private static String line(boolean idsOnly) {
+    LogSelection selection = new LogSelection(true, true, false, 0, LogSelection.ALL);
+    LogOrder order =
+        new LogOrder(Clusters.serviceId("web"), Optional.empty(), selection, false, true, true, 1);
+    LogPiece piece =
+        new LogPiece(
+            LogPiece.Kind.STDOUT,
+            Clusters.taskId("t"),
+            0,
+            0,
+            "PASSWORD=hunter2",
+            StandardCharsets.UTF_8.encode("hello"));
+    return StandardCharsets.UTF_8.decode(new LogForm(order, idsOnly).line("n1", piece)).toString();
+  }
+
+  @Test
+  void what_the_log_driver_adds_can_be_left_out() {
+    assertThat(line(false)).contains("PASSWORD=hunter2");
+    assertThat(line(true))
+        .contains("com.docker.swarm.node.id=n1", "task.id=", " hello")
+        .doesNotContain("hunter2");
+  }
+}

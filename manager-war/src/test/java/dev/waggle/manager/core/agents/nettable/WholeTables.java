@@ -1,0 +1,31 @@
+package dev.waggle.manager.core.agents.nettable;
+
+import dev.waggle.dispatch.network.MemberRow;
+import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import java.util.Set;
+
+/** Tables made from a state alone, to compare with what a node has gathered change by change. */
+public final class WholeTables {
+  private WholeTables() {}
+
+  /** While all machines answer. */
+  public static NetworkTable of(ClusterState state, NodeId node) {
+    SwarmTable table = new SwarmTable(state);
+    table.build(state, Set.of(), Integer.MAX_VALUE);
+    return table.whole(table.networksOf(node), Set.of());
+  }
+
+  /** Without what only a session knows. */
+  public static NetworkTable undrained(NetworkTable told) {
+    return told.withMembers(
+        told.members().stream()
+            .map(
+                row ->
+                    row.duty() == MemberRow.Duty.DRAINED
+                        ? row.withDuty(MemberRow.Duty.LEAVING)
+                        : row)
+            .toList());
+  }
+}

@@ -1,0 +1,72 @@
+package dev.waggle.manager.core.commands.stack;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.compose.Loaded;
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.model.stack.DeployRequest;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class KeptInputsTest {
+  private static final String FILE =
+      """
+      x-check: ${PW:?}
+      secrets: {pw: {environment: PW}, key: {file: key.txt}, all: {file: .env}}
+      services:
+        web:
+          image: web:${TAG}
+      """;
+
+  private final Shop shop = new Shop();
+
+  KeptInputsTest() {
+    shop.files.putAll(Map.of(".env", "PW=hunter1\nTAG=1", "key.txt", "A=hunter2"));
+    shop.deploy(FILE);
+    shop.files.clear();
+  }
+
+  private DeployRequest keeping(String yaml) {
+    return shop.request(yaml).withKeep(KeptInputs.text(shop.stack().newest().orElseThrow()).kept());
+  }
+
+  @Test
+  void secrets_survive_edits_until_they_are_sent_again() {
+    for (String user : List.of("a", "b")) {
+      assertThat(shop.deploy(keeping(FILE + "    user: " + user)).plan().orElseThrow().changes())
+          .singleElement()
+          .matches(change -> change.name().equals("shop_web"));
+    }
+    shop.files.put("key.txt", "new");
+    shop.deploy(keeping(FILE));
+    assertThat(shop.key().spec().data()).contains(Shop.bytes("new"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "    user: ${PW:-a}",
+        "    env_file: a${PW}",
+        "    environment: [PW]",
+        "    env_file: key.txt",
+        "    label_file: key.txt",
+        "    volumes: [./key.txt:/a]",
+        "include: [key.txt]",
+        "configs: {c: {file: key.txt}}",
+        "configs: {c: {environment: PW}}"
+      })
+  void what_a_secret_restores_must_be_sent_for_any_other_use(String keys) {
+    Loaded loaded = StackFiles.load(shop.stack(), keeping(FILE + keys)).loaded();
+
+    assertThat(loaded.missing()).anyMatch(input -> keys.contains(input.name()));
+    assertThat(loaded.specs().configs()).isEmpty();
+    assertThat(
+            EngineJson.api()
+                .toJson(List.of(loaded.specs().services(), loaded.notes(), loaded.missing())))
+        .doesNotContain("hunter");
+  }
+}

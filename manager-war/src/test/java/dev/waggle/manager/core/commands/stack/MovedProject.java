@@ -1,0 +1,78 @@
+package dev.waggle.manager.core.commands.stack;
+
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
+import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.stack.StackPlan;
+import java.util.List;
+import java.util.Optional;
+
+/** A project in a directory, on nodes that can tell what data they have. */
+abstract class MovedProject {
+  static final String DB = "db: {image: 'db:1', volumes: ['data:/db']}";
+  final Shop shop = new Shop();
+  final PolicyWorld world = shop.world;
+  final Disks disks = shop.disks;
+  String directory = "/srv/shop";
+
+  MovedProject() {
+    Disks.upgrade(world);
+  }
+
+  StackPlan deploy(String... services) {
+    String file =
+        "services:\n  "
+            + String.join("\n  ", services)
+            + "\nvolumes: {data: {}, media: {}, old: {external: true}}";
+    StackPlan plan =
+        shop.deploy(shop.request(file).withDirectory(Optional.of(directory))).plan().orElseThrow();
+    disks.settle(world);
+    return plan;
+  }
+
+  void remove() {
+    shop.stack()
+        .services()
+        .forEach(service -> world.submit(ServiceCommands.remove(service.name())));
+    world.pass(3);
+  }
+
+  /** The scheduler would choose any other node. */
+  void crowd(String node) {
+    shop.submit(
+        shop.command(
+            "other",
+            shop.request(
+                "services: {a: {image: a, deploy: {replicas: 5, placement: {constraints: [node.hostname=="
+                    + node
+                    + "]}}}}")));
+  }
+
+  List<String> nodesOf(String service) {
+    return world.nodesOf("shop_" + service);
+  }
+
+  List<Mount> mounts(String service) {
+    return Specs.mounts(world.stored("shop_" + service).spec());
+  }
+
+  static List<String> data(StackPlan plan) {
+    return plan.data().stream().map(line -> line.name() + ": " + line.text()).toList();
+  }
+
+  void compose(String node, boolean running, String source) {
+    disks.fill(source, node);
+    disks.containers.put(
+        node,
+        List.of(
+            new DataReport.DataUser(
+                "shop-db-1",
+                running,
+                "",
+                "shop",
+                "db",
+                List.of(new DataReport.UsedMount(source, "/db", true, source.length() == 64)))));
+  }
+}

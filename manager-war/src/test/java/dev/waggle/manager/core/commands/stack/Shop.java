@@ -1,0 +1,258 @@
+package dev.waggle.manager.core.commands.stack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.adapter.host.LocalHost;
+import dev.waggle.manager.adapter.rest.stack.LogCodec;
+import dev.waggle.manager.adapter.rest.stack.StackFiles;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.deciders.data.Disks;
+import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.manager.core.deciders.stack.Stack;
+import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.membership.cluster.HostEngine;
+import dev.waggle.manager.core.membership.cluster.SecretDrivers;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.model.object.Secret;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.KeptSource;
+import dev.waggle.model.stack.RollbackRequest;
+import dev.waggle.model.stack.Rollout;
+import dev.waggle.model.stack.StackPlan;
+import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.task.TaskState;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The stack {@code shop}, deployed from text as the REST resource does it. */
+final class Shop {
+  static final String FILE =
+      """
+      services:
+        db:
+          image: db:1
+        web:
+          image: web:1
+          environment: {TOKEN: "${TOKEN}"}
+          secrets: [key]
+          deploy: {replicas: 2}
+      secrets:
+        key: {file: key.txt}
+      """;
+
+  static final String WITH_JOB =
+      """
+      services:
+        migrate:
+          image: migrate:1
+          deploy: {mode: replicated-job}
+        web:
+          image: web:1
+          depends_on: [migrate]
+      """;
+
+  final PolicyWorld world = new PolicyWorld();
+  final Registry registry = new Registry();
+  final Disks disks = new Disks();
+  Optional<Integer> rules = Optional.empty();
+  final Map<String, String> files =
+      new TreeMap<>(Map.of("key.txt", "first-key", ".env", "TOKEN=first-token"));
+
+  /** Knows the digests that a test has pushed. */
+  static final class Registry implements HostEngine {
+    final Map<String, String> digests = new ConcurrentHashMap<>();
+    final Map<String, Optional<String>> asked = new ConcurrentHashMap<>();
+
+    String push(String image, char digit) {
+      digests.put(image, "sha256:" + String.valueOf(digit).repeat(64));
+      return image + "@" + digests.get(image);
+    }
+
+    @Override
+    public Map<String, Object> info() {
+      return Map.of();
+    }
+
+    @Override
+    public Optional<Map<String, Object>> version() {
+      return Optional.empty();
+    }
+
+    @Override
+    public SecretDrivers secretDrivers() {
+      return new LocalHost(Optional.empty(), "host", Path.of("")).secretDrivers();
+    }
+
+    @Override
+    public boolean isConfigured() {
+      return !digests.isEmpty();
+    }
+
+    @Override
+    public Optional<Manifest> manifest(String image, Optional<String> auth) {
+      asked.put(image, auth);
+      return Optional.ofNullable(digests.get(image)).map(digest -> new Manifest(digest, List.of()));
+    }
+  }
+
+  Shop() {
+    NodeNetwork carries =
+        EngineJson.log().fromJson("{\"Reported\":{\"Carries\":true}}", NodeNetwork.class);
+    world.change(
+        draft ->
+            draft
+                .state()
+                .nodes()
+                .forEach(
+                    node ->
+                        draft.put(
+                            node.withBookkeeping(
+                                node.bookkeeping().withNetwork(Optional.of(carries))))));
+  }
+
+  Stack stack() {
+    return new Stack(world.state(), "shop");
+  }
+
+  DeployRequest request(String yaml) {
+    Map<String, Payload> sent = new TreeMap<>(Map.of("compose.yaml", bytes(yaml)));
+    files.forEach((path, text) -> sent.put(path, bytes(text)));
+    return DeployRequest.of(KeptSource.NONE.source().withFiles(sent)).withRules(rules);
+  }
+
+  static Payload bytes(String text) {
+    return Payload.of(text.getBytes(UTF_8));
+  }
+
+  StackCommand command(String name, DeployRequest request) {
+    StackFiles loaded = StackFiles.load(new Stack(world.state(), name), request);
+    assertThat(loaded.refusal()).isEmpty();
+    return loaded.command(registry, disks);
+  }
+
+  StackPlan plan(String yaml) {
+    return command("shop", request(yaml))
+        .decide(new Draft(world.state()), world.now())
+        .orThrow()
+        .plan()
+        .orElseThrow();
+  }
+
+  StackCommand.Done submit(StackCommand command) {
+    List<StackCommand.Done> done = new ArrayList<>();
+    world.change(
+        draft ->
+            done.add(
+                command
+                    .by("anna @ " + Clusters.nodeId("n1"))
+                    .decide(draft, world.now())
+                    .orThrow()));
+    return done.get(0);
+  }
+
+  StackCommand.Done deploy(DeployRequest request) {
+    return submit(command("shop", request));
+  }
+
+  StackPlan deploy(String yaml) {
+    return deploy(request(yaml)).plan().orElseThrow();
+  }
+
+  /** Deploys, lets each job complete, and waits. */
+  void rollOut(String yaml) {
+    deploy(yaml);
+    world.pass(3);
+    stack().services().stream()
+        .filter(service -> service.spec().isJob())
+        .map(job -> world.running(job.name()))
+        .filter(tasks -> !tasks.isEmpty())
+        .forEach(tasks -> world.end(tasks, TaskState.COMPLETE));
+    converge();
+  }
+
+  void converge() {
+    world.pass(20);
+    assertThat(status().state()).as("%s", status()).isEqualTo(Rollout.CONVERGED);
+  }
+
+  StackPlan rollBack() {
+    return rollBack("{}");
+  }
+
+  StackPlan rollBack(String json) {
+    return submit(
+            StackCommand.rollback(
+                "shop", EngineJson.api().fromJson(json, RollbackRequest.class), new LogCodec()))
+        .plan()
+        .orElseThrow();
+  }
+
+  /** The newest task of the service fails, once it runs. */
+  void crash(String service) {
+    Supplier<Task> newest =
+        () ->
+            Collections.max(
+                world.tasks(service),
+                Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
+    for (int second = 0; newest.get().state() != TaskState.RUNNING; second++) {
+      assertThat(second).isLessThan(20);
+      world.pass(1);
+    }
+    world.end(List.of(newest.get()), TaskState.FAILED);
+  }
+
+  /** As {@code docker service update --image}. */
+  void setImage(String service, String image) {
+    ServiceSpec spec = world.stored(service).spec();
+    TaskSpec task = spec.taskTemplateOrEmpty();
+    world.deploy(
+        spec.withTaskTemplate(task.withContainerSpec(task.containerOrEmpty().withImage(image))));
+  }
+
+  String image(String service) {
+    return world.stored(service).spec().taskTemplateOrEmpty().containerOrEmpty().imageOrEmpty();
+  }
+
+  Secret key() {
+    return world.state().secretNamed("shop_key").orElseThrow();
+  }
+
+  StackStatus status() {
+    return StackReport.status(stack());
+  }
+
+  List<String> history() {
+    return StackReport.history(stack()).stream()
+        .map(row -> row.number() + " " + row.origin().apiName() + " " + row.state().apiName())
+        .toList();
+  }
+
+  static List<String> lines(List<StackPlan.Change> changes) {
+    return changes.stream()
+        .map(
+            change ->
+                change.action().apiName()
+                    + " "
+                    + change.name()
+                    + change.fields().stream()
+                        .map(field -> " " + field.name())
+                        .collect(Collectors.joining()))
+        .toList();
+  }
+}

@@ -1,0 +1,135 @@
+package dev.waggle.manager.core.deciders.data;
+
+import dev.waggle.dispatch.data.DataQuery;
+import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.dispatch.data.DataReport.DataUser;
+import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.dispatch.data.DataReport.VolumeCopy;
+import dev.waggle.manager.core.deciders.policy.PolicyWorld;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.task.ContainerStatus;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The disks of a {@link PolicyWorld}'s nodes. Paths below {@code /nfs} are on a file server. */
+public final class Disks implements NodeDisks {
+  public final Map<String, List<DataUser>> containers = new HashMap<>();
+  public final Map<String, List<String>> imageVolumes = new HashMap<>();
+  public final Set<String> silent = new HashSet<>();
+  public final Map<String, List<String>> remote = new HashMap<>();
+  public boolean oneEngine;
+  private final Map<String, Map<String, Content>> contents = new HashMap<>();
+
+  /** Volumes by name, and paths. */
+  public Map<String, Content> of(String node) {
+    return contents.computeIfAbsent(oneEngine ? "" : node, any -> new TreeMap<>());
+  }
+
+  public void fill(String source, String... nodes) {
+    Stream.of(nodes).forEach(node -> of(node).put(source, Content.FILLED));
+  }
+
+  @Override
+  public Inventory ask(Collection<Node> nodes, DataQuery query) {
+    Map<NodeId, DataReport> reports = new HashMap<>();
+    Map<NodeId, String> reasons = new HashMap<>();
+    for (Node node : nodes) {
+      if (silent.contains(node.hostname()) || node.status().state() == NodeState.DOWN) {
+        reasons.put(node.id(), "does not answer");
+      } else {
+        reports.put(node.id(), report(node.hostname(), query));
+      }
+    }
+    return new Inventory(reports, reasons);
+  }
+
+  private DataReport report(String node, DataQuery query) {
+    String storage = oneEngine ? "engine" : node;
+    return new DataReport(
+        storage,
+        of(node).entrySet().stream()
+            .filter(one -> query.volumes().stream().anyMatch(one.getKey()::startsWith))
+            .map(one -> new VolumeCopy(one.getKey(), one.getValue() == Content.EMPTY, false))
+            .toList(),
+        query.paths().stream()
+            .map(
+                path ->
+                    new HostPath(
+                        path,
+                        of(node).getOrDefault(path, Content.MISSING),
+                        "/",
+                        storage,
+                        path.startsWith("/nfs")))
+            .toList(),
+        containers.getOrDefault(node, List.of()),
+        query.images().stream()
+            .collect(
+                Collectors.toMap(
+                    image -> image, image -> imageVolumes.getOrDefault(image, List.of()))),
+        remote.getOrDefault(node, List.of()));
+  }
+
+  /** The nodes report this version, so that they are asked. */
+  public static void upgrade(PolicyWorld world) {
+    world.change(
+        draft ->
+            draft
+                .state()
+                .nodes()
+                .forEach(
+                    node ->
+                        draft.put(
+                            node.withBookkeeping(
+                                node.bookkeeping()
+                                    .withReadsFormat(OptionalLong.of(Cluster.FORMAT))))));
+  }
+
+  /** Lets ten seconds pass, in which the leader asks what it wants to know. */
+  public void settle(PolicyWorld world) {
+    for (int i = 0; i < 5; i++) {
+      for (Optional<DataSearch> search :
+          List.of(DataSearch.ofWaiting(world.state()), DataSearch.ofUnusedPins(world.state()))) {
+        search
+            .flatMap(one -> one.conclusion(world.state(), ask(one.nodes(), one.query())))
+            .ifPresent(world::submit);
+      }
+      world.pass(2);
+    }
+  }
+
+  /** The service's running tasks report a volume of their image. */
+  public static void report(PolicyWorld world, String service, Function<Task, String> volume) {
+    world.change(
+        draft ->
+            world
+                .running(service)
+                .forEach(
+                    task ->
+                        draft.put(
+                            task.withStatus(
+                                task.status()
+                                    .withContainerStatus(
+                                        new ContainerStatus(
+                                            "c",
+                                            1,
+                                            0,
+                                            Optional.of(
+                                                new ContainerStatus.Bookkeeping(
+                                                    List.of(volume.apply(task))))))))));
+  }
+}

@@ -1,0 +1,41 @@
+package dev.waggle.manager.core.membership.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.Followed;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.node.LastLeader;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+class OutlivedTest {
+  private final LastLeader fresh = LastLeader.now(Clusters.nodeId("n1"), 1);
+
+  /** The restore is half an hour old, and the node's clock shows the time of its note. */
+  private Outlived outlived(LastLeader last) {
+    Followed.Call call = new Followed.Call("m:2377", OptionalLong.of(1_800), Optional.empty());
+    return Outlived.of(call, last.corrected(last.at()), !last.isOfThisBoot(), last.at());
+  }
+
+  private LastLeader anHourAgo(Optional<String> bootId) {
+    return new LastLeader(
+        LastLeader.FORMAT,
+        fresh.node(),
+        1,
+        fresh.at(),
+        bootId,
+        fresh.uptimeSeconds().map(up -> up - 3_600));
+  }
+
+  @Test
+  void a_clock_that_was_set_back_refuses_no_restore() {
+    assertThat(outlived(fresh)).isEqualTo(Outlived.YES);
+    assertThat(outlived(anHourAgo(fresh.bootId()))).isEqualTo(Outlived.NO);
+  }
+
+  @Test
+  void the_uptime_of_another_boot_says_nothing() {
+    assertThat(outlived(anHourAgo(Optional.of("other")))).isEqualTo(Outlived.UNSURE);
+  }
+}

@@ -1,0 +1,341 @@
+package dev.waggle.manager.core.membership.backup;
+
+import static dev.waggle.testing.NetworkFixtures.on;
+import static dev.waggle.testing.NetworkFixtures.overlay;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.RefusedRestores;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.NetworkedSwarm;
+import dev.waggle.manager.core.agents.dispatch.ShownStatus;
+import dev.waggle.manager.core.commands.node.NodeCommands;
+import dev.waggle.manager.core.membership.cluster.Autolock;
+import dev.waggle.manager.core.membership.cluster.RoleCommands;
+import dev.waggle.manager.core.reading.history.HistoryLine;
+import dev.waggle.manager.core.reading.history.HistoryRow;
+import dev.waggle.manager.core.reading.history.HistoryRows;
+import dev.waggle.manager.core.state.Applied;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.StateReducer;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.object.Node;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.object.node.NodeState;
+import dev.waggle.model.spec.Role;
+import dev.waggle.testing.NetworkFixtures;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** After a restore no running task is replaced, and no address that a node uses is given out. */
+class RestoredSwarmTest {
+  private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1", "n2", "n3");
+  private final NetworkedSwarm.PlayedAgent n3 = swarm.agent("n3");
+  private final ClusterState backup;
+
+  /** Each node has one task of web. */
+  RestoredSwarmTest() {
+    swarm.create(overlay("app", "10.9.0.0/28"));
+    swarm.create(on("web", 3, "app"));
+    swarm.work();
+    swarm.pass(6);
+    backup = swarm.state();
+  }
+
+  private NodeState state(String node) {
+    return swarm.state().nodes().get(Clusters.nodeId(node)).orElseThrow().status().state();
+  }
+
+  private void scaleTo(int replicas) {
+    swarm.done(swarm.updateTo(on("web", replicas, "app")));
+  }
+
+  @Test
+  void nodes_that_rejoin_keep_their_tasks() {
+    List<Task> before = swarm.tasks("web");
+    swarm.restore(backup);
+    swarm.pass(6);
+
+    assertThat(RestoreHold.warning(swarm.state())).isEmpty();
+    assertThat(List.of(state("n2"), state("n3"))).containsOnly(NodeState.READY);
+    assertThat(swarm.tasks("web")).isEqualTo(before);
+  }
+
+  @Test
+  void a_worker_keeps_its_tasks_for_ten_times_grace_even_if_it_drops_probes() {
+    n3.runs = false;
+    n3.kernelAnswers = false;
+    swarm.restore(backup);
+    swarm.pass(150);
+    swarm.newLeader();
+    swarm.pass(149);
+    assertThat(state("n3")).isEqualTo(NodeState.DISCONNECTED);
+    assertThat(RestoreHold.warning(swarm.state()).orElseThrow()).contains("n3");
+
+    swarm.pass(8);
+    assertThat(List.of(state("n2"), state("n3"))).containsExactly(NodeState.READY, NodeState.DOWN);
+    assertThat(swarm.tasks("web")).hasSize(4);
+  }
+
+  @Test
+  void no_node_is_told_anything_before_all_are_willing_or_removed() {
+    n3.runs = false;
+    swarm.restore(backup);
+    swarm.agent("n2").told.clear();
+    swarm.pass(100);
+    assertThat(swarm.agent("n2").told).isEmpty();
+
+    swarm.done(NodeCommands.remove(Clusters.id("n3"), false));
+    swarm.pass(6);
+    assertThat(state("n2")).isEqualTo(NodeState.READY);
+    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+  }
+
+  @Test
+  void an_address_that_is_newer_than_the_backup_is_given_out_only_when_its_container_has_stopped() {
+    scaleTo(4);
+    List<String> newer = NetworkFixtures.addresses(swarm.tasks("web").get(3));
+    n3.runs = false;
+    swarm.restore(backup);
+    scaleTo(4);
+    swarm.pass(70);
+    assertThat(swarm.tasks("web")).hasSize(3);
+
+    n3.runs = true;
+    n3.notReady = Optional.of("stopping containers");
+    swarm.pass(20);
+    assertThat(swarm.tasks("web")).hasSize(3);
+
+    n3.notReady = Optional.empty();
+    swarm.pass(1);
+    assertThat(NetworkFixtures.addresses(swarm.tasks("web").get(3))).isNotEmpty().isEqualTo(newer);
+  }
+
+  @Test
+  void a_node_that_rejoins_at_once_has_the_time_to_say_that_it_stops_containers() {
+    swarm.restore(backup);
+    swarm.beat();
+    swarm.pass(1);
+    n3.notReady = Optional.of("stopping containers");
+    swarm.pass(10);
+
+    assertThat(RestoreHold.holds(swarm.state())).isTrue();
+  }
+
+  @Test
+  void a_node_that_rejoins_and_never_gets_ready_holds_the_swarm_for_a_minute() {
+    n3.notReady = Optional.of("its disk is full");
+    swarm.restore(backup);
+    swarm.pass(55);
+    assertThat(RestoreHold.holds(swarm.state())).isTrue();
+    swarm.pass(10);
+    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+  }
+
+  @Test
+  void an_old_manager_whose_machine_is_off_is_not_waited_for() {
+    swarm.join("n4", Role.MANAGER, Optional.of(NetworkFixtures.report("n4")));
+    swarm.pass(20);
+    swarm.agent("n4").runs = false;
+    swarm.agent("n4").kernelAnswers = false;
+    swarm.restore(swarm.state());
+    swarm.pass(18);
+
+    assertThat(state("n4")).isEqualTo(NodeState.DOWN);
+    assertThat(RestoreHold.holds(swarm.state())).isFalse();
+    swarm.done(NodeCommands.remove(Clusters.id("n4"), false));
+  }
+
+  private List<Node> called(Duration later) {
+    return CallList.absent(swarm.state(), Clusters.WALL_CLOCK.plus(later));
+  }
+
+  @Test
+  void a_swarm_that_has_seen_the_original_lead_calls_nobody_and_takes_only_who_is_told_to_rejoin() {
+    n3.runs = false;
+    swarm.restore(backup);
+    swarm.pass(320);
+    assertThat(called(Duration.ZERO)).map(Node::hostname).containsExactly("n3");
+
+    swarm.done(BackupCommands.rivalSeen("old:2377"));
+    swarm.newLeader();
+    n3.runs = true;
+    swarm.pass(20);
+    assertThat(called(Duration.ZERO)).isEmpty();
+    assertThat(List.of(state("n2"), state("n3"))).containsExactly(NodeState.READY, NodeState.DOWN);
+    assertThat(CallList.rivalWarning(swarm.state()).orElseThrow()).contains("old:2377", "upgrade");
+
+    n3.follows = OptionalLong.of(swarm.state().cluster().orElseThrow().bookkeeping().epoch());
+    swarm.pass(6);
+    assertThat(state("n3")).isEqualTo(NodeState.READY);
+    assertThat(CallList.rivalWarning(swarm.state())).isEmpty();
+  }
+
+  @Test
+  void a_swarm_that_is_forced_days_after_a_restore_has_neither_its_age_nor_its_rival() {
+    n3.runs = false;
+    swarm.restore(backup);
+    swarm.pass(320);
+    Instant earlier = Clusters.WALL_CLOCK.minus(Duration.ofDays(3));
+    swarm.done(
+        (draft, context) -> {
+          BackupCommands.change(draft, was -> was.withRestoredAt(Optional.of(earlier)));
+          return BackupCommands.rivalSeen("old:2377").decide(draft, context);
+        });
+    Node self = swarm.state().nodes().get(Clusters.nodeId("n1")).orElseThrow();
+    long epoch = swarm.state().cluster().orElseThrow().bookkeeping().epoch() + 1;
+    RaftSeat.Voter seat = new RaftSeat.Voter(self.bookkeeping().raftId().orElseThrow(), "n1:2");
+    swarm.done(RoleCommands.forced(self.id(), epoch, "n1:1", seat));
+
+    assertThat(CallList.restoration(swarm.state()).orElseThrow().restoredAt().orElseThrow())
+        .isAfterOrEqualTo(Clusters.WALL_CLOCK);
+    assertThat(called(Duration.ZERO)).map(Node::hostname).containsExactly("n3");
+    n3.runs = true;
+    swarm.pass(6);
+    assertThat(state("n3")).isEqualTo(NodeState.READY);
+  }
+
+  @Test
+  void a_forgotten_restore_stops_calling_after_a_week() {
+    n3.runs = false;
+    swarm.restore(backup);
+    swarm.done(BackupCommands.restored());
+    swarm.pass(320);
+
+    assertThat(called(Duration.ofDays(6))).hasSize(1);
+    assertThat(called(Duration.ofDays(8))).isEmpty();
+  }
+
+  @Test
+  void a_thousand_nodes_are_all_called_in_three_rounds_that_reach_480_each() {
+    swarm.joinAtOnce(IntStream.rangeClosed(4, 1_001).mapToObj(i -> "n" + i).toList());
+    ClusterState large = swarm.state();
+    List<Node> absent = large.nodes().stream().toList();
+    CallList list = new CallList();
+    Set<NodeId> reached = new HashSet<>();
+    for (int round = 0; round < 3; round++) {
+      for (Node node : list.order(absent).subList(0, 480)) {
+        list.calling(node.id());
+        if (reached.add(node.id()) && reached.size() % 2 == 0) { // the others never answer
+          list.replied(node.id(), new CallList.Reply(CallList.Outcome.ACCEPTED, ""));
+        }
+      }
+    }
+    assertThat(reached).hasSize(absent.size());
+  }
+
+  @Test
+  void the_original_swarm_warns_of_a_restore_that_a_worker_has_refused() {
+    NodeId id = Clusters.nodeId("n3");
+    RefusedRestores.Refusal refusal =
+        new RefusedRestores.Refusal(9, "[fd00::9]:2377", Clusters.WALL_CLOCK, Optional.empty());
+    RefusedRestores refused = new RefusedRestores(2, id, List.of(refusal));
+    n3.remark = refused.remark(Clusters.WALL_CLOCK).map(said -> said + "; its disk is 95% full");
+    swarm.pass(6);
+
+    ShownStatus shown = new ShownStatus(NodeState.READY, swarm.remark("n3"));
+    assertThat(RefusedCalls.reported(Map.of(id, shown)).orElseThrow())
+        .contains(id.value(), "[fd00::9]:2377")
+        .doesNotContain("disk");
+  }
+
+  @Test
+  void each_restore_of_one_file_has_a_higher_epoch_also_with_a_clock_that_is_behind() {
+    RestoredState restored = new RestoredState(backup, Clusters.WALL_CLOCK);
+    long first = restored.epoch(List.of(), Clusters.WALL_CLOCK);
+
+    assertThat(restored.epoch(List.of(), Clusters.WALL_CLOCK.plusSeconds(1))).isGreaterThan(first);
+    Instant behind = Clusters.WALL_CLOCK.minus(Duration.ofDays(400));
+    assertThat(restored.epoch(List.of(first, Long.MAX_VALUE - 1), behind)).isEqualTo(first + 1);
+  }
+
+  @Test
+  void only_a_machine_with_a_managers_address_takes_its_place() {
+    RestoredState restored = new RestoredState(backup, Clusters.WALL_CLOCK);
+
+    assertThat(restored.managerAt("n1:1")).contains(Clusters.nodeId("n1"));
+    assertThat(restored.managerAt("n2:1")).isEmpty();
+    assertThat(restored.managerAt("n9:1")).isEmpty();
+  }
+
+  @Test
+  void the_history_says_who_took_a_backup_and_who_restored_it() {
+    assertThat(rowOf(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), false))))
+        .isEqualTo("uid 0: backup taken");
+    swarm.restore(backup);
+    assertThat(rowOf(BackupCommands.restored()))
+        .startsWith("uid 0: restored from the backup of 2026-");
+  }
+
+  @Test
+  void a_backup_counts_when_its_client_has_written_it() {
+    BackupRequest request = new BackupRequest(Optional.of("long enough"), true);
+    assertThat(rowOf(BackupCommands.taken(request))).isEqualTo("uid 0: backup taken");
+    swarm.done(BackupCommands.taken(request));
+    swarm.done(BackupCommands.taken(request));
+    ClusterState inFile = swarm.state();
+    assertThat(lastBackup()).isEqualTo(Instant.EPOCH);
+
+    swarm.done(BackupCommands.written());
+    Instant written = lastBackup();
+    assertThat(written).isAfter(Instant.EPOCH);
+
+    swarm.restore(inFile);
+    swarm.done(BackupCommands.restored());
+    assertThat(lastBackup()).isEqualTo(written);
+  }
+
+  @Test
+  void the_backup_of_a_client_that_does_not_confirm_counts_at_once() {
+    swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), true)));
+    swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("long enough"), false)));
+    assertThat(lastBackup()).isAfter(Instant.EPOCH);
+  }
+
+  private Instant lastBackup() {
+    return swarm.state().cluster().orElseThrow().bookkeeping().lastBackup();
+  }
+
+  private String rowOf(Command<ClusterId> command) {
+    ClusterState state = swarm.state();
+    Draft draft = new Draft(state);
+    command.by("uid 0").decide(draft, Clusters.at(state.clusterMillis())).orThrow();
+    Applied entry =
+        StateReducer.apply(
+            state, state.appliedIndex() + 1, 9, draft.toTransaction(9, state.clusterMillis()));
+    HistoryLine line = new HistoryLine(state.cluster().orElseThrow().id(), new Epoch(1, "a"));
+    HistoryRow row = HistoryRows.of(line, entry, Clusters.WALL_CLOCK).get(0);
+    return row.by().orElseThrow() + ": " + row.facts().changed().orElseThrow();
+  }
+
+  @Test
+  void no_backup_is_encrypted_with_a_weak_passphrase_or_a_key_that_nobody_has() {
+    BackupRequest byKey = new BackupRequest(Optional.empty(), false);
+    assertThatThrownBy(
+            () -> swarm.done(BackupCommands.taken(new BackupRequest(Optional.of("short"), false))))
+        .hasMessageContaining("8 to 1024");
+    assertThatThrownBy(() -> swarm.done(BackupCommands.taken(byKey)))
+        .hasMessageContaining("autolock is off");
+    swarm.done(Autolock.switchOn("key"));
+    assertThatThrownBy(() -> swarm.done(BackupCommands.taken(byKey)))
+        .hasMessageContaining("not been fetched");
+    assertThat(swarm.state().cluster().orElseThrow().bookkeeping().backedUpAt()).isEmpty();
+
+    swarm.done(Autolock.fetched("key"));
+    assertThat(BackupCommands.secret(byKey, swarm.state()).orThrow()).isEqualTo("key");
+  }
+}

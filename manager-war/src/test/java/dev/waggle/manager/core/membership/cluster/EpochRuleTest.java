@@ -1,0 +1,171 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.waggle.dispatch.Epoch;
+import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.manager.core.membership.cluster.EpochRule.Told;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** R11: what a manager makes of the lives of the swarm that others tell. */
+class EpochRuleTest {
+  private static final Epoch MINE = new Epoch(2, "aa");
+  private static final Epoch EARLIER = new Epoch(1, "bb");
+  private static final Epoch LATER = new Epoch(3, "bb");
+  private static final Epoch TWIN = new Epoch(2, "bb");
+  private static final EpochRule LED = new EpochRule(MINE, List.of(), EpochRule.Leader.KNOWN);
+  private static final EpochRule LEADERLESS = new EpochRule(MINE, List.of(), EpochRule.Leader.NONE);
+
+  private static Told told(Epoch epoch, boolean led, Epoch... notOurs) {
+    return new Told(
+        "m2:2377",
+        new ManagerLife(
+            epoch.count(),
+            epoch.nonce(),
+            Optional.of(led),
+            5,
+            100,
+            List.of(notOurs),
+            false,
+            Optional.empty()));
+  }
+
+  /** As it comes over the wire. */
+  @Test
+  void what_a_manager_tells_is_read_as_it_was_written() throws MalformedJsonException {
+    ManagerLife life = told(MINE, true, LATER).life();
+    byte[] written = EngineJson.log().toJsonBytes(life);
+
+    assertThat(new String(written, StandardCharsets.UTF_8)).contains("\"Led\":true");
+    assertThat(EngineJson.log().fromJson(written, ManagerLife.class)).isEqualTo(life);
+  }
+
+  private static Told removedBy(Epoch epoch) {
+    return new Told(
+        "m2:2377",
+        new ManagerLife(
+            epoch.count(),
+            epoch.nonce(),
+            Optional.of(true),
+            5,
+            100,
+            List.of(),
+            true,
+            Optional.empty()));
+  }
+
+  @Test
+  void who_has_no_leader_gives_way_to_a_later_life_only() {
+    assertThat(LEADERLESS.superseded(List.of(told(LATER, true))).orElseThrow())
+        .contains("m2:2377", "recreated with --force-new-cluster without this manager");
+    assertThat(LEADERLESS.superseded(List.of(told(EARLIER, true)))).isEmpty();
+    assertThat(LEADERLESS.superseded(List.of(told(TWIN, true)))).as("neither gives way").isEmpty();
+    assertThat(LEADERLESS.foreign(List.of(told(LATER, true)))).isEmpty();
+  }
+
+  /** What that leader has acknowledged is in no other life. */
+  @Test
+  void who_has_a_leader_goes_on_and_remembers_that_the_other_life_is_not_its_own() {
+    assertThat(LED.superseded(List.of(told(LATER, true)))).isEmpty();
+    List<Epoch> apart = LED.foreign(List.of(told(LATER, true), told(EARLIER, true)));
+    assertThat(apart).containsExactly(LATER);
+
+    EpochRule restarted = new EpochRule(MINE, apart, EpochRule.Leader.NONE);
+    assertThat(restarted.superseded(List.of(told(LATER, true)))).isEmpty();
+    assertThat(restarted.superseded(List.of(told(new Epoch(4, "cc"), true)))).isPresent();
+  }
+
+  /** The next leader of those that had one decides whether they go on. */
+  @Test
+  void who_had_a_leader_just_now_waits_for_the_next_one() {
+    EpochRule between = new EpochRule(MINE, List.of(), EpochRule.Leader.JUST_LOST);
+    List<Told> mended = List.of(told(LATER, true), told(MINE, false));
+
+    assertThat(between.superseded(mended)).isEmpty();
+    assertThat(between.foreign(mended)).as("nothing is certain yet").isEmpty();
+    assertThat(between.superseded(List.of(removedBy(MINE)))).contains(EpochRule.REMOVED);
+  }
+
+  @Test
+  void who_was_left_behind_is_told_both_ways_out() {
+    assertThat(LEADERLESS.superseded(List.of(told(LATER, true))).orElseThrow())
+        .contains(
+            "docker swarm leave --force",
+            "newer data that you need, stop the managers of the new swarm");
+  }
+
+  /** It was off while the cable was mended, or when the others wrote it down. */
+  @Test
+  void who_comes_back_believes_the_managers_of_its_own_life() {
+    List<Told> led = List.of(told(LATER, true), told(MINE, true));
+    List<Told> warned = List.of(told(LATER, true), told(MINE, false, LATER));
+    for (List<Told> told : List.of(led, warned)) {
+      assertThat(LEADERLESS.superseded(told)).isEmpty();
+      assertThat(LEADERLESS.foreign(told)).containsExactly(LATER);
+    }
+    assertThat(LEADERLESS.superseded(List.of(told(LATER, true), told(MINE, false)))).isPresent();
+  }
+
+  @Test
+  void who_was_removed_while_it_was_off_is_told_so() {
+    assertThat(LEADERLESS.superseded(List.of(removedBy(MINE)))).contains(EpochRule.REMOVED);
+    assertThat(LEADERLESS.superseded(List.of(removedBy(LATER)))).contains(EpochRule.REMOVED);
+    assertThat(LEADERLESS.superseded(List.of(removedBy(EARLIER)))).isEmpty();
+    assertThat(LED.superseded(List.of(removedBy(LATER)))).as("by another swarm").isEmpty();
+    assertThat(
+            new EpochRule(MINE, List.of(LATER), EpochRule.Leader.NONE)
+                .superseded(List.of(removedBy(LATER))))
+        .isEmpty();
+  }
+
+  @Test
+  void both_sides_say_that_there_are_two_swarms() {
+    for (Epoch other : List.of(EARLIER, TWIN, LATER)) {
+      assertThat(LED.twoSwarms(List.of(told(other, true))).orElseThrow())
+          .contains("split in two", "m2:2377", "docker swarm leave --force");
+    }
+    assertThat(LED.twoSwarms(List.of(told(EARLIER, false)))).as("it was left behind").isEmpty();
+    assertThat(LED.twoSwarms(List.of(told(MINE, true)))).isEmpty();
+  }
+
+  @Test
+  void nobody_forces_while_another_manager_has_a_leader_or_newer_data() {
+    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, true)), 9, 900).orElseThrow())
+        .contains("m2:2377", "has a leader");
+    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 5, 99).orElseThrow())
+        .contains("m2:2377", "newer data");
+    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 4, 900)).isPresent();
+    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 5, 100)).isEmpty();
+    assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 6, 1)).isEmpty();
+  }
+
+  /** The version before tells its life only, whether it leads or not. */
+  @Test
+  void nobody_forces_while_a_manager_of_an_older_version_may_lead() throws MalformedJsonException {
+    ManagerLife older =
+        EngineJson.log()
+            .fromJson(
+                "{\"Count\":2,\"Nonce\":\"aa\"}".getBytes(StandardCharsets.UTF_8),
+                ManagerLife.class);
+    List<Told> told = List.of(new Told("m2:2377", older));
+
+    assertThat(LEADERLESS.forbidForce(told, 9, 900).orElseThrow())
+        .contains("m2:2377", "upgrade or stop that manager first");
+    assertThat(new EpochRule(LATER, List.of(), EpochRule.Leader.NONE).forbidForce(told, 9, 900))
+        .isEmpty();
+  }
+
+  @Test
+  void another_swarm_does_not_keep_one_from_forcing() {
+    assertThat(LEADERLESS.forbidForce(List.of(told(LATER, true)), 9, 900)).isPresent();
+    assertThat(
+            new EpochRule(MINE, List.of(LATER), EpochRule.Leader.NONE)
+                .forbidForce(List.of(told(LATER, true), told(EARLIER, true)), 9, 900))
+        .isEmpty();
+  }
+}

@@ -1,0 +1,92 @@
+package dev.waggle.manager.core.membership.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.manager.core.CommandRunner;
+import dev.waggle.manager.core.state.decision.Features;
+import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.model.meta.Feature;
+import dev.waggle.model.object.Cluster;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SettingsChangeTest {
+  private final CommandRunner runner = ClusterCommandsTest.founded();
+
+  private static SettingsChange of(String json) {
+    return EngineJson.api().fromJson(json, SettingsChange.class);
+  }
+
+  private Cluster.Settings settings() {
+    return runner.state().cluster().orElseThrow().bookkeeping().settings();
+  }
+
+  @Test
+  void what_is_named_is_changed_and_answered() {
+    Cluster.Settings answer = runner.done(of("{\"Grace\":90000000000}").command());
+
+    assertThat(answer)
+        .isEqualTo(
+            new Cluster.Settings(Duration.ofSeconds(90), false, false, Duration.ofDays(7), true));
+    assertThat(settings()).isEqualTo(answer);
+    assertThat(EngineJson.api().toJson(answer))
+        .isEqualTo(
+            "{\"Grace\":90000000000,\"Rebalance\":false,\"Cleanup\":false,\"CleanupAfter\":604800000000000,\"IPv6\":true}");
+    assertThat(Features.isEnabled(runner.state(), Feature.POLICIES)).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\"Cleanup\":true", "\"CleanupAfter\":60000000000"})
+  void a_setting_of_cleanup_waits_for_all_managers(String field) {
+    assertThatThrownBy(() -> runner.done(of("{" + field + "}").command()))
+        .hasMessageContaining("needs a version that supports it on every manager");
+    assertThat(settings()).isEqualTo(Cluster.Settings.DEFAULT);
+  }
+
+  @Test
+  void what_an_older_version_has_stored_reads_as_the_defaults_without_ipv6() {
+    assertThat(EngineJson.log().fromJson("{\"Grace\":30000000000}", Cluster.Settings.class))
+        .isEqualTo(
+            new Cluster.Settings(Duration.ofSeconds(30), false, false, Duration.ofDays(7), false));
+  }
+
+  @Test
+  void ipv6_is_closed_at_any_time_and_opened_only_with_all_managers() {
+    assertThat(runner.done(of("{\"IPv6\":false}").command()).ipv6()).isFalse();
+    assertThatThrownBy(() -> runner.done(of("{\"IPv6\":true}").command()))
+        .hasMessageContaining("needs a version that supports it on every manager");
+  }
+
+  @Test
+  void what_is_so_already_changes_nothing() {
+    Cluster before = runner.state().cluster().orElseThrow();
+
+    runner.done(of("{\"Grace\":30000000000,\"Rebalance\":false}").command());
+
+    assertThat(runner.state().cluster()).containsSame(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {}                       | nothing to change: set Grace, Rebalance, Cleanup, CleanupAfter or IPv6
+          {"Grace":4999999999}     | invalid Grace: must be between 5 seconds and 24 hours
+          {"Grace":86400000000001} | invalid Grace: must be between 5 seconds and 24 hours
+          {"CleanupAfter":0}       | invalid CleanupAfter: must be at least 1 minute
+          {"Grace":-1}             | invalid Grace: must be between 5 seconds and 24 hours
+          """)
+  void what_cannot_be_is_refused(String json, String message) {
+    RejectedException refused =
+        catchThrowableOfType(RejectedException.class, () -> of(json).command());
+
+    assertThat(refused.rejection().message()).isEqualTo(message);
+  }
+}

@@ -1,0 +1,107 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.Fence;
+import dev.waggle.dispatch.JoinGrant;
+import dev.waggle.dispatch.LockSetting;
+import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.dispatch.NodeCredentials;
+import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.dispatch.RaftSeat.Voter;
+import dev.waggle.dispatch.RenewGrant;
+import dev.waggle.manager.app.Identities;
+import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
+import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.model.id.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Identities, requests and grants. A certificate is just the text of its lifetime. */
+final class Members {
+  static final Duration LIFE = Duration.ofDays(90);
+  static final String ROOT = "root";
+  static final ManagerAddress OTHER =
+      new ManagerAddress(new NodeId("b".repeat(25)), "192.0.2.2:2377");
+  private static final ManagerAddress OWN = new ManagerAddress(Identities.SELF, "192.0.2.1:2377");
+  private static final Voter ME = new Voter("a.1", "192.0.2.1:2378");
+  private static final Voter SECOND = new Voter("b.2", "192.0.2.2:2378");
+  private static final Voter THIRD = new Voter("c.3", "192.0.2.3:2378");
+
+  static final RaftSeat NEW_SEAT = new RaftSeat("a.4", List.of(SECOND, THIRD));
+  static final NodeIdentity WORKER = Identities.WORKER.withManagers(List.of(OTHER));
+  static final NodeIdentity ALONE =
+      Identities.MANAGER.withManagers(List.of(OWN)).withSeat(new RaftSeat("a.1", List.of(ME)));
+  static final NodeIdentity MANAGER =
+      ALONE
+          .withManagers(List.of(OWN, OTHER))
+          .withSeat(new RaftSeat("a.1", List.of(ME, SECOND, THIRD)));
+  static final NodeIdentity LEARNER = MANAGER.withSeat(NEW_SEAT);
+
+  static final NodeRequest LEAVE = new NodeRequest.Leave(true);
+  static final NodeRequest FORCE = new NodeRequest.Force(Optional.empty(), Optional.empty());
+  static final NodeRequest JOIN =
+      new NodeRequest.Join(
+          new PendingJoin(
+              OTHER.addr(),
+              "token",
+              "key",
+              "request",
+              OWN.addr(),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty()));
+
+  private Members() {}
+
+  static NodeRequest init(NodeIdentity self, NodeCredentials credentials) {
+    Command<?> first =
+        (draft, context) -> {
+          throw new AssertionError("only a real log decides");
+        };
+    return new NodeRequest.Found(
+        new Install(self.withStage(Stage.ISSUED), credentials, LockSetting.NONE),
+        Optional.empty(),
+        List.of(first));
+  }
+
+  static JoinAnswer granted(NodeIdentity self, NodeCredentials credentials) {
+    JoinGrant grant =
+        new JoinGrant(
+            self.nodeId(),
+            self.clusterId(),
+            self.role(),
+            credentials.certificate(),
+            OWN.addr(),
+            self.epoch(),
+            self.managers(),
+            self.seat());
+    return new JoinAnswer.Granted(grant, credentials, self.listeners());
+  }
+
+  static Optional<Issued> issued(NodeIdentity self, Instant now, String root) {
+    NodeCredentials next = credentials(now, LIFE, root);
+    RenewGrant grant =
+        new RenewGrant(
+            self.role(), next.certificate(), root, self.epoch(), self.managers(), self.seat());
+    return Optional.of(new Issued(grant, next, validity(next)));
+  }
+
+  static NodeCredentials credentials(Instant issued, Duration life, String root) {
+    return new NodeCredentials(issued + " " + issued.plus(life), "key", root);
+  }
+
+  static Validity validity(NodeCredentials credentials) {
+    String[] times = credentials.certificate().split(" ", 2);
+    Instant issued = Instant.parse(times[0]);
+    return new Validity(
+        issued.minusSeconds(300), issued, Instant.parse(times[1]), credentials.root());
+  }
+
+  static Optional<Fence> fence(long epoch) {
+    return Optional.of(new Fence(Identities.CLUSTER, epoch, 1, 1));
+  }
+}

@@ -1,0 +1,76 @@
+package dev.waggle.manager.core.membership.lifecycle;
+
+import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.manager.core.Clusters;
+import dev.waggle.manager.core.membership.cluster.LogMembers;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.model.id.NodeId;
+import java.util.Optional;
+import java.util.Set;
+
+/** A log that holds just the cluster object. Only a lone voter leads it. */
+final class MemoryLog implements OpenLog {
+  private final ClusterState state = Clusters.clusterWith(Clusters.cluster());
+  private final RaftSeat seat;
+  private final MemoryNode node;
+
+  MemoryLog(MemoryNode node, RaftSeat seat) {
+    this.node = node;
+    this.seat = seat;
+  }
+
+  @Override
+  public ClusterState state() {
+    return state;
+  }
+
+  @Override
+  public boolean leads() {
+    return node.elected && seat.isAlone();
+  }
+
+  @Override
+  public boolean hasLeader() {
+    return node.elected;
+  }
+
+  @Override
+  public boolean isReachable(NodeId manager) {
+    return false;
+  }
+
+  @Override
+  public LogMembers members() {
+    return new LogMembers(seat.voters().stream().map(RaftSeat.Voter::raftId).toList(), Set.of());
+  }
+
+  @Override
+  public boolean reachesQuorum() {
+    return node.elected;
+  }
+
+  @Override
+  public long lastTerm() {
+    return 1;
+  }
+
+  @Override
+  public long lastIndex() {
+    return 1;
+  }
+
+  @Override
+  public long highestEpoch() {
+    return 0;
+  }
+
+  @Override
+  public Optional<String> failure() {
+    return node.logFailure;
+  }
+
+  @Override
+  public Optional<String> lastEntryDamaged() {
+    return Optional.empty();
+  }
+}
