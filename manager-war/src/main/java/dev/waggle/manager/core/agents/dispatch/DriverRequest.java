@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a secret's driver is asked for one task.
+ * The request to a secret driver for the value of one task's secret.
  *
  * @param fields as Docker sends them: without those that are empty or zero
  */

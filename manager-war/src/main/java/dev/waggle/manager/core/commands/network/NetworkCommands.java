@@ -19,15 +19,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/** What clients do to the swarm's networks. */
+/** API commands that create and remove the swarm's networks. */
 public final class NetworkCommands {
 
   private NetworkCommands() {}
 
   /**
-   * Stores a network with its spec alone; the allocator gives it the rest.
+   * Creates a network. The allocator assigns its subnet and VNI afterwards.
    *
-   * @throws RejectedException when the spec is faulty
+   * @throws RejectedException if the spec is invalid
    */
   public static Command<NetworkId> create(NetworkSpec spec) {
     NetworkSpecs.check(spec);
@@ -70,7 +70,7 @@ public final class NetworkCommands {
   /**
    * Removes a network that nothing uses.
    *
-   * @param id the whole one: the gate has found out which network the client means
+   * @param id the full id; the gate has already resolved names and prefixes
    */
   public static Command<NetworkId> remove(String id) {
     return Command.of(
@@ -97,7 +97,7 @@ public final class NetworkCommands {
   }
 
   /**
-   * Removes unused networks, never ingress, and answers their names.
+   * Removes unused networks, never ingress, and returns their names.
    *
    * @param filter chooses by the time of creation and the labels
    */

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What keeps networks from being removed, found in one pass over the state. */
+/** The services, tasks and containers that use networks, found in one pass over the state. */
 public final class NetworkUsers {
-  /** By the id of a network, its first user . */
+  /** The first user of each network, by network id. */
   private final Map<String, String> users = new TreeMap<>();
 
   private final Optional<Service> publisher;
@@ -62,7 +62,7 @@ public final class NetworkUsers {
         .anyMatch(port -> port.publishModeOrDefault() == PublishMode.INGRESS);
   }
 
-  /** Why the network must stay, in Docker's words; empty if it may go. */
+  /** Returns Docker's message for why the network cannot be removed; empty if it can. */
   public Optional<String> whyNeeded(Network network) {
     if (PredefinedNetworks.isPredefined(network)) {
       return Optional.of(

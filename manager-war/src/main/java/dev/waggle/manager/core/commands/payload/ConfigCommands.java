@@ -17,7 +17,7 @@ import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import java.util.Optional;
 
-/** What clients do to configs. */
+/** API commands that create, update and remove configs. */
 public final class ConfigCommands {
   static final PayloadKind<ConfigId, Config> CONFIG =
       new PayloadKind<>(
@@ -32,8 +32,8 @@ public final class ConfigCommands {
   private ConfigCommands() {}
 
   /**
-   * Creates a config. If it and the one that has its name carry the label {@link
-   * dev.waggle.model.policy.Label#ON_CHANGE}, it is a {@link #replace}.
+   * Creates a config. If it and an existing config of the same name both have the label {@link
+   * dev.waggle.model.policy.Label#ON_CHANGE}, this is a {@link #replace}.
    *
    * @throws RejectedException when the spec is faulty
    */
@@ -55,12 +55,12 @@ public final class ConfigCommands {
   }
 
   /**
-   * Changes the labels. With the label {@link dev.waggle.model.policy.Label#ON_CHANGE}, other bytes
-   * make a new config of the same name.
+   * Updates the labels. With the label {@link dev.waggle.model.policy.Label#ON_CHANGE}, different
+   * data creates a new config of the same name.
    *
-   * @param reference id, name or beginning of the id
-   * @param version that the client read
-   * @param sent the whole new spec; without bytes, they stay
+   * @param reference id, name or id prefix
+   * @param version the version that the client read
+   * @param sent the whole new spec; if it has no data, the data is unchanged
    */
   public static Command<ConfigId> update(String reference, long version, ConfigSpec sent) {
     return CONFIG.update(
@@ -75,9 +75,9 @@ public final class ConfigCommands {
   }
 
   /**
-   * Gives the name other bytes, and updates every service that uses it in the same transaction.
+   * Replaces the config's data, and updates every service that uses it in the same transaction.
    *
-   * @param version that the client saw, if the change depends on it
+   * @param version the version that the client read, for a conditional change
    */
   public static Command<Replaced> replace(String reference, Payload data, Optional<Long> version) {
     return CONFIG

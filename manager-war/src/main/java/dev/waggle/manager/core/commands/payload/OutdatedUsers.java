@@ -27,7 +27,7 @@ public final class OutdatedUsers {
 
   private OutdatedUsers() {}
 
-  /** For {@code docker info}: the first few, each with the command that mends it. */
+  /** Returns the first few warnings for {@code docker info}, each with a command to fix it. */
   public static List<String> warnings(ClusterState state, Instant now) {
     return Stream.concat(
             of(SecretCommands.SECRET, state, now), of(ConfigCommands.CONFIG, state, now))
@@ -66,7 +66,7 @@ public final class OutdatedUsers {
             .flatMap(used -> used.file().stream());
   }
 
-  /** The flag's value that keeps the file as it is, with no more than differs from the defaults. */
+  /** Returns the CLI flag value that reproduces the file target, omitting defaults. */
   private static String option(String name, FileTarget file) {
     String details =
         Stream.of(

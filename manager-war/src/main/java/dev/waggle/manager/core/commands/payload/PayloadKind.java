@@ -29,16 +29,15 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * What is decided on secrets and configs alike; as kinds they differ in their word and where they
- * are found.
+ * The command logic shared by secrets and configs, which are both called payloads.
  *
- * @param word what Docker's messages call one
- * @param replacement the feature that replacing one needs
- * @param id an identity from its text
- * @param meant the one that a client's reference means
- * @param named the one of this name, in either case
- * @param superseded all whose name a newer one has
- * @param users services whose spec uses it
+ * @param word "secret" or "config", for messages
+ * @param replacement the feature that replacing a payload requires
+ * @param id parses an id
+ * @param meant resolves a client's reference
+ * @param named finds the payload with a name, ignoring case
+ * @param superseded lists the payloads whose name a newer one has taken over
+ * @param users lists the services whose spec uses a payload
  */
 record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     String word,
@@ -49,7 +48,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     Function<ClusterState, List<T>> superseded,
     BiFunction<ClusterState, I, List<Service>> users) {
 
-  /** Stores a new one under a name that is free, or replaces one if both have the label. */
+  /** Stores a new payload. If its name is taken and both have the on-change label, replaces. */
   Verdict<I> create(Draft draft, T created, DecisionContext context) {
     Optional<T> holder = named.apply(draft.state(), created.name());
     Optional<Rejection> fault = labelFault(created.spec(), holder);
@@ -79,7 +78,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
         Labels.faults(sent), () -> stored.map(old -> Labels.faults(old.spec())).orElse(List.of()));
   }
 
-  /** The last check of each write. A request may bring only the labels, or only the bytes. */
+  /** Checks the final object of a write, since a request may carry only labels or only data. */
   Optional<Rejection> admit(Draft draft, Optional<T> stored, T next, DecisionContext context) {
     return labelFault(next.spec(), stored)
         .or(() -> RegistrySecrets.admit(draft, context, stored.map(T::spec), next.spec()))
@@ -95,7 +94,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
                                         Features.require(draft, context, Feature.SECRET_DRIVERS))));
   }
 
-  /** A driver gives its values only to tasks. */
+  /** Rejects a driver for a secret that a volume uses: drivers give values only to tasks. */
   private static Optional<Rejection> neededByVolume(ClusterState state, String secret) {
     return state.volumes().stream()
         .filter(
@@ -117,11 +116,11 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
   }
 
   /**
-   * Changes the labels to those of the spec that was sent, which must be the same otherwise. With
-   * the label, other bytes make a new object. No service changes then: {@code stack deploy} sends
-   * the new id next, with the rest of the spec, so that one rollback restores both.
+   * Updates the labels; the rest of the spec must be unchanged. With the on-change label, different
+   * data creates a new object. Services are not updated: {@code stack deploy} sends the new id
+   * next, with the rest of the spec, so that one rollback restores both.
    *
-   * @param made a new object of the spec that was sent, or why there can be none
+   * @param made builds a new object from the sent spec, or rejects it
    */
   Command<I> update(
       String reference,
@@ -181,7 +180,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     return Verdict.accepted(idOf(object));
   }
 
-  /** Removes all contents of a name, if no service's spec uses one; a superseded id only itself. */
+  /** Removes all versions of an unused payload. A superseded id removes only that version. */
   Command<I> remove(String reference) {
     return Command.of(
         id,
@@ -201,7 +200,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     return Verdict.accepted(idOf(stored));
   }
 
-  /** The current one, and those that had its name before. */
+  /** Returns the current payload and the superseded ones of the same name. */
   List<T> contents(ClusterState state, T current) {
     return Stream.concat(
             Stream.of(current),
@@ -217,7 +216,7 @@ record PayloadKind<I, T extends StoredObject & PayloadObject<T>>(
     return List.copyOf(found.values());
   }
 
-  /** While an update is held, new tasks are made from the previous spec. */
+  /** Returns the services with a held update whose previous spec uses one of the payloads. */
   private List<Service> heldUsersOf(ClusterState state, List<T> objects) {
     List<String> ids = objects.stream().map(T::key).toList();
     return state.servicesWithPolicies().stream()

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What holds for secrets and configs alike, in Docker's words. */
+/** Checks shared by secrets and configs, with Docker's error messages. */
 final class PayloadRules {
-  /** All secrets and configs together: every manager has them in memory. */
+  /** Size limit for all secrets and configs together: every manager keeps them in memory. */
   static final long MOST_BYTES = 32L * 1024 * 1024;
 
   private PayloadRules() {}
@@ -23,7 +23,7 @@ final class PayloadRules {
     return new Rejection.ByStore(StoreCode.ALREADY_EXISTS, kind + " " + name + " already exists");
   }
 
-  /** Why so much more cannot be stored. */
+  /** Returns a rejection if {@code more} additional bytes would exceed the limit. */
   static Optional<Rejection> full(ClusterState state, long more) {
     return state.payloadBytes() + more > MOST_BYTES
         ? Optional.of(
@@ -35,7 +35,7 @@ final class PayloadRules {
         : Optional.empty();
   }
 
-  /** Why it cannot be removed: services use it. */
+  /** Rejects a removal if any services use the secret or config. */
   static Optional<Rejection> inUse(String kind, String name, List<Service> services) {
     String names = services.stream().map(Service::name).collect(Collectors.joining(", "));
     return services.isEmpty()
@@ -51,7 +51,7 @@ final class PayloadRules {
                     + names));
   }
 
-  /** Why it cannot be so changed; no bytes at all are the bytes as they are. */
+  /** Rejects a change of the name or data. Empty data counts as unchanged. */
   static Optional<Rejection> notOnlyLabels(PayloadSpec stored, PayloadSpec sent) {
     return !stored.nameOrEmpty().equals(sent.nameOrEmpty()) || hasOtherData(stored, sent)
         ? Optional.of(Rejection.invalidArgument("only updates to Labels are allowed"))
@@ -67,7 +67,6 @@ final class PayloadRules {
     return sent.driverName().isPresent() && !stored.driverName().equals(sent.driverName());
   }
 
-  /** Why it cannot be changed from this version on. */
   static Optional<Rejection> outOfSequence(Draft draft, StoredObject stored, long version) {
     return draft.isCurrent(stored, version)
         ? Optional.empty()

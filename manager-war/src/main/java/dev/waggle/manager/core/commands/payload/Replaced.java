@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.commands.payload;
 
 /**
- * The result of a replacement. Its text is what a repeated request is answered from.
+ * The result of replacing a secret or config. Its string form is stored to answer retries.
  *
- * @param id of the object that has the name
- * @param changed false if it had these bytes before
+ * @param id the id of the object that now has the name
+ * @param changed false if the data was already the same
  */
 public record Replaced(String id, boolean changed) {
   private static final String SAME = " same";

@@ -28,23 +28,23 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * How a secret or config changes under its name: a new object takes over the name, and the old one
- * keeps its id and bytes. So bytes never change under an id, and a rollback restores the old ones.
+ * Replaces a secret or config. A new object takes over the name, and the old one keeps its id and
+ * data. So the data of an id never changes, and a rollback restores the old data.
  */
 record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T> kind) {
 
   private static final String REPLACE = "replace";
 
-  /** Whether the spec has the label that lets Docker's requests replace. */
+  /** Whether the spec has the label that lets Docker's create and update replace the data. */
   static boolean isAskedBy(PayloadSpec spec) {
     return REPLACE.equals(spec.labelsOrEmpty().get(Label.ON_CHANGE.key()));
   }
 
   /**
-   * Gives the name other bytes, with or without the label, and updates the services that use it.
+   * Replaces the data, with or without the on-change label, and updates the services that use it.
    *
-   * @param version that the client saw, if the change depends on it
-   * @param renewed a new object like the stored one but for its bytes, or why there can be none
+   * @param version the version that the client read, for a conditional change
+   * @param renewed builds a copy of the stored object with the new data, or rejects it
    */
   Command<Replaced> command(
       String reference,
@@ -70,7 +70,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
         .orElseGet(() -> Verdict.accepted(stored));
   }
 
-  /** Why it cannot be changed: it is only kept for those who still use it. */
+  /** Rejects changes to a superseded object, which is kept only for its remaining users. */
   Optional<Rejection> superseded(T stored) {
     return stored
         .bookkeeping()
@@ -81,7 +81,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
                         .formatted(kind.word(), stored.key(), stored.name())));
   }
 
-  /** Replaces the object, and its id in the spec of every service. A job does not run for that. */
+  /** Replaces the object, and its id in every service's spec. This does not start a job's run. */
   Verdict<Replaced> everywhere(Draft draft, T stored, T next, DecisionContext context) {
     if (stored.spec().hasContentOf(next.spec())) {
       return relabelled(draft, stored, next.spec().labelsOrEmpty(), context);
@@ -124,8 +124,8 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
   }
 
   /**
-   * Another update would resume a paused one, and make its unproven spec the one to roll back to. A
-   * rollback is no obstacle, so there is always a way on.
+   * Rejects a replacement during an update: it would resume a paused update, and make its unproven
+   * spec the rollback target. A rollback does not block, so the user always has a way out.
    */
   private static Optional<Rejection> inUpdate(Service service) {
     return service
@@ -146,7 +146,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
 
   /** Replaces the object and touches no service. */
   Verdict<I> takeOver(Draft draft, T stored, T next, DecisionContext context) {
-    // An older manager would drop the mark, and have two objects of one name.
+    // An older manager would drop the superseded mark, and have two objects of one name.
     Optional<Rejection> refusal =
         PayloadRules.full(
                 draft.state(),
@@ -161,7 +161,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
     return Verdict.accepted(kind.idOf(next));
   }
 
-  /** The fault of new bytes, as a refusal that names the field. */
+  /** Turns a violation in the new data into a rejection that names the field. */
   static <T> Verdict<T> checked(Optional<Violation> fault, T next) {
     return fault
         .map(found -> Verdict.<T>refused(Rejection.badParameter("invalid Data: " + found.text())))

@@ -18,7 +18,7 @@ import dev.waggle.model.validation.SpecNormalizer;
 import dev.waggle.model.validation.SpecValidator;
 import java.util.Optional;
 
-/** What clients do to secrets. */
+/** API commands that create, update and remove secrets. */
 public final class SecretCommands {
   static final PayloadKind<SecretId, Secret> SECRET =
       new PayloadKind<>(
@@ -33,8 +33,8 @@ public final class SecretCommands {
   private SecretCommands() {}
 
   /**
-   * Creates a secret. If it and the one that has its name carry the label {@link
-   * dev.waggle.model.policy.Label#ON_CHANGE}, it is a {@link #replace}.
+   * Creates a secret. If it and an existing secret of the same name both have the label {@link
+   * dev.waggle.model.policy.Label#ON_CHANGE}, this is a {@link #replace}.
    *
    * @throws RejectedException when the spec is faulty
    */
@@ -56,12 +56,12 @@ public final class SecretCommands {
   }
 
   /**
-   * Changes the labels. With the label {@link dev.waggle.model.policy.Label#ON_CHANGE}, other bytes
-   * make a new secret of the same name.
+   * Updates the labels. With the label {@link dev.waggle.model.policy.Label#ON_CHANGE}, different
+   * data creates a new secret of the same name.
    *
-   * @param reference id, name or beginning of the id
-   * @param version that the client read
-   * @param sent the whole new spec; without bytes, they stay
+   * @param reference id, name or id prefix
+   * @param version the version that the client read
+   * @param sent the whole new spec; if it has no data, the data is unchanged
    */
   public static Command<SecretId> update(String reference, long version, SecretSpec sent) {
     return SECRET.update(
@@ -76,9 +76,9 @@ public final class SecretCommands {
   }
 
   /**
-   * Gives the name other bytes, and updates every service that uses it in the same transaction.
+   * Replaces the secret's data, and updates every service that uses it in the same transaction.
    *
-   * @param version that the client saw, if the change depends on it
+   * @param version the version that the client read, for a conditional change
    */
   public static Command<Replaced> replace(String reference, Payload data, Optional<Long> version) {
     return SECRET

@@ -23,18 +23,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The secrets and configs of a stack, which change under their names without a label. */
+/** The secrets and configs of a stack. A deploy may replace them without the on-change label. */
 public final class StackPayloads {
   private StackPayloads() {}
 
-  /** The current secret or config with the name of that spec. */
+  /** Returns the spec of the current secret or config with this name. */
   public static Optional<PayloadSpec> current(ClusterState state, boolean secret, String name) {
     return secret
         ? state.secretNamed(name).map(Secret::spec)
         : state.configNamed(name).map(Config::spec);
   }
 
-  /** The spec that a revision remembers; empty if its object was removed. */
+  /** Returns the spec that a stack revision refers to; empty if the object was removed. */
   public static Optional<PayloadSpec> of(ClusterState state, StackContent.Owned owned) {
     return owned.secret()
         ? state
@@ -48,7 +48,7 @@ public final class StackPayloads {
   }
 
   /**
-   * Gives the name this content, and touches no service.
+   * Creates or replaces the secret or config, without updating any service.
    *
    * @throws RejectedException when the spec is faulty
    */
@@ -91,7 +91,7 @@ public final class StackPayloads {
           Rejection.badParameter(
               "it exists with other content, and is not of this stack: give it another name, or declare it external"));
     }
-    // A content that returns gets its old id, so the tasks that still have it are not replaced.
+    // Content equal to an older version reuses its id, so tasks that still use it keep running.
     T next =
         kind.contents(draft.state(), stored).stream()
             .filter(old -> old.spec().hasContentOf(made.spec()))

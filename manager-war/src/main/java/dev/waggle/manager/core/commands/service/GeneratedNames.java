@@ -48,7 +48,7 @@ final class GeneratedNames {
 
   private GeneratedNames() {}
 
-  /** A name that no service has; which one, the fresh id decides. */
+  /** Returns an unused service name, with {@code freshId} as the source of randomness. */
   static String unusedIn(ClusterState state, String freshId) {
     int draw = Math.floorMod(freshId.hashCode(), ADJECTIVES.size() * SURNAMES.size());
     String name =

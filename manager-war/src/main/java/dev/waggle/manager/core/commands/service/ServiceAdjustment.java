@@ -25,18 +25,18 @@ import java.util.TreeMap;
  *
  * @param image another tag or digest of the repository that the service has
  * @param force replaces the tasks, even if nothing else changes
- * @param version that the client saw, if the change depends on it
+ * @param version the version that the client read, for a conditional change
  */
 public record ServiceAdjustment(
     Optional<Long> replicas, Optional<String> image, boolean force, Optional<Long> version) {
-  /** {@code docker stack deploy} takes a service's image to be the file's while this says so. */
+  /** The label by which {@code docker stack deploy} decides whether the image has changed. */
   static final String STACK_IMAGE = "com.docker.stack.image";
 
   /**
-   * Makes the change. One that changes nothing keeps the previous spec.
+   * Returns the command that applies the change. A no-op keeps the previous spec.
    *
-   * @param reference id, name or beginning of the id
-   * @throws RejectedException 400 when nothing is named or a value is faulty
+   * @param reference id, name or id prefix
+   * @throws RejectedException 400 if no field is set or a value is invalid
    */
   public Command<ServiceId> command(String reference) {
     Optional<String> fault = fault();
@@ -132,7 +132,7 @@ public record ServiceAdjustment(
         .withTaskTemplate(task.withContainerSpec(task.containerOrEmpty().withImage(image)));
   }
 
-  /** The tag that the service has keeps its pinned digest: a form sends it back without one. */
+  /** An unchanged tag keeps its pinned digest, because forms send the image back without one. */
   private static boolean isSameImage(String wanted, String stored) {
     return ImageReference.hasDigest(wanted)
         ? wanted.equals(stored)

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What clients do to services. A spec is checked when the command is made, on the caller's thread;
- * names, versions and what exists are decided with the command, on the leader.
+ * API commands on services. The spec is validated on the caller's thread, when the command is
+ * built. Names, versions and references are checked on the leader, when it runs.
  */
 public final class ServiceCommands {
   private ServiceCommands() {}
@@ -54,8 +54,8 @@ public final class ServiceCommands {
   }
 
   /**
-   * Goes back to the previous spec, at the pace of its rollback config. The spec that is sent is
-   * checked as that of an update, and only says for which image the sent credentials are.
+   * Rolls back to the previous spec, at the pace of its rollback config. The sent spec is validated
+   * as for an update, but only identifies the image that the sent credentials belong to.
    *
    * @param reference id, name or beginning of the id
    * @throws RejectedException when the spec is faulty

@@ -22,16 +22,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A return to the previous spec that sends no spec. An operator may only undo what an operator may
- * do: else a rollback would bring back a mount, a capability or a password that an administrator
+ * A rollback request without a spec. The operator role may only undo changes that it could make.
+ * Otherwise a rollback would bring back a mount, a capability or a password that an administrator
  * took away.
  *
- * @param version that the client saw, if the change depends on it
- * @param administrator whether the caller may have any spec
+ * @param version the version that the client read, for a conditional change
+ * @param administrator whether the caller may restore any spec
  */
 public record ServiceRollback(Optional<Long> version, boolean administrator) {
 
-  /** Goes back, at the pace of the rollback config. */
+  /** Returns the command that rolls the service back, at the pace of its rollback config. */
   public Command<ServiceId> command(String reference) {
     return Command.of(
         ServiceId::new,
@@ -41,7 +41,7 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
   }
 
   private Verdict<ServiceId> goBack(Draft draft, Service service, DecisionContext context) {
-    // What "previous" means is only known of a committed service.
+    // Always check the version: after a change in this round, "previous" would be ambiguous.
     Optional<Long> seen = version.or(() -> Optional.of(service.version().index()));
     Optional<Service> back = SpecChange.back(service, context);
     Optional<Rejection> refusal =
@@ -91,7 +91,7 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
         .withContainerSpec(task.containerSpec().map(one -> one.withImage(Optional.empty())));
   }
 
-  /** Without the platforms, which the docker command copies from the image. */
+  /** Returns the placement without its platforms, which the Docker CLI copies from the image. */
   private static Placement placement(ServiceSpec spec) {
     Placement placement = spec.taskTemplateOrEmpty().placement().orElse(Placement.ANYWHERE);
     return placement

@@ -15,15 +15,15 @@ import java.util.Optional;
 public record ServiceUpdate(
     long version, ServiceSpec spec, Optional<String> registryAuth, AuthFrom authFrom) {
 
-  /** Whose stored credentials are used when none are sent. */
+  /** Which stored registry credentials are used if the request has none. */
   public enum AuthFrom {
     SPEC,
     PREVIOUS_SPEC,
 
-    /** Only those for the registry of the new image. Docker's API cannot ask for this. */
+    /** Only credentials for the new image's registry. Docker's API has no such option. */
     SAME_REGISTRY;
 
-    /** The stored credentials with which the service gets that spec. */
+    /** Returns the stored credentials to use with the new spec. */
     public Optional<String> of(Service service, ServiceSpec next) {
       return switch (this) {
         case SPEC -> RegistryLogin.forNext(service, next);

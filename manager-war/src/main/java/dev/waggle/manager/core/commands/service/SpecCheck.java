@@ -8,14 +8,14 @@ import dev.waggle.model.validation.SpecValidator;
 import dev.waggle.model.validation.Violation;
 import java.util.Optional;
 
-/** From the spec that was sent to the one that is stored. */
+/** Validates and normalizes a client's service spec. */
 final class SpecCheck {
   private SpecCheck() {}
 
   /**
-   * The spec as it will be stored; without a name where none was sent and one is made up.
+   * Returns the normalized spec. Its name may be empty if one will be generated.
    *
-   * @throws RejectedException for its first fault
+   * @throws RejectedException for the first violation
    */
   static ServiceSpec accepted(ServiceSpec sent, boolean nameIsMadeUp) {
     SpecFaults.refuse(SpecValidator.service(sent));

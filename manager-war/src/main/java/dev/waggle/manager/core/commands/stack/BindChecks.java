@@ -15,7 +15,7 @@ import dev.waggle.model.stack.WrittenBind;
 import java.util.List;
 import java.util.Optional;
 
-/** Compares each bind with what the nodes have at its source. */
+/** Checks the source of each bind mount against what exists on the nodes. */
 record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> notes) {
   ServiceSpec checked(ServiceSpec spec, WrittenBind bind) {
     Mount mount = Specs.mountAt(spec, bind.target()).orElseThrow();
@@ -44,7 +44,8 @@ record BindChecks(Stack stack, DataSurvey survey, boolean keepsData, List<Note> 
       }
       return spec;
     }
-    // A pinned task waits for a silent node. Any other would hide what that node has.
+    // A pinned task waits for unresponsive nodes. Any other might start empty although such a node
+    // has the data.
     boolean isNew = seen.isNowhere() || (missing && pinned);
     if (keepsData && bind.creates() && running.map(BindChecks::creates).orElse(isNew)) {
       BindOptions options =

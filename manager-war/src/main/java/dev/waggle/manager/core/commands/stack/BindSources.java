@@ -17,16 +17,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Keeps a relative bind on its data when the same file comes from another directory. */
+/** Keeps a relative bind mount's source when the stack is deployed from another directory. */
 final class BindSources {
-  /** Of paths that the file no longer has: they may return with a profile or a rollback. */
+  /** Limit on remembered paths that left the file. A profile or rollback may bring them back. */
   private static final int MAX_REMEMBERED = 100;
 
   private final Stack stack;
   private final String directory;
   private final List<WrittenBind> binds;
 
-  /** By relative path: the directory in which it has been so far. */
+  /** For each relative path, the base directory that it has been resolved against. */
   private final Map<String, String> homes = new TreeMap<>();
 
   BindSources(Stack stack, String directory, List<WrittenBind> binds) {
@@ -45,7 +45,7 @@ final class BindSources {
     binds.forEach(bind -> bind.relative().ifPresent(path -> homes.putIfAbsent(path, directory)));
   }
 
-  /** A new line may name a part of a known directory, or the one around it. */
+  /** Returns the path's base directory, or that of a known path above or below it. */
   private static Optional<String> home(Map<String, String> known, String path) {
     return Optional.ofNullable(known.get(path))
         .or(
@@ -56,7 +56,7 @@ final class BindSources {
                     .findFirst());
   }
 
-  /** {@code docker stack deploy} stores no directory, so the end of the source must tell. */
+  /** Infers the base directory from the source, as {@code docker stack deploy} stores none. */
   private Optional<String> ofRunning(WrittenBind bind, String path) {
     return stack
         .service(bind.service())
@@ -67,7 +67,7 @@ final class BindSources {
         .map(source -> source.substring(0, source.length() - path.length()));
   }
 
-  /** The sources so far. */
+  /** Returns the absolute sources, resolved against the remembered directories. */
   List<String> paths() {
     return homes.entrySet().stream()
         .map(home -> ProjectPaths.resolve(home.getValue(), home.getKey()))
@@ -75,7 +75,10 @@ final class BindSources {
         .toList();
   }
 
-  /** Lets go of a source that holds no data: settings that a node has anew, or what is gone. */
+  /**
+   * Switches a path to the new directory if it is read-only and exists there, or if its old source
+   * is unused and gone.
+   */
   void release(DataSurvey survey, Set<String> written) {
     Set<String> running =
         stack.services().stream()
@@ -123,7 +126,7 @@ final class BindSources {
     return homes;
   }
 
-  /** The later memory, with what only the earlier one knows. */
+  /** Merges two memories. The entries of {@code later} take precedence. */
   static StackMemory after(StackMemory earlier, StackMemory later) {
     return new StackMemory(
         later.rules(),

@@ -30,12 +30,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** What Docker Compose has left of a project that moves into the swarm. */
+/** Handles the containers and volumes that remain when a Compose project becomes a stack. */
 record ComposeContainers(Stack stack, DataSurvey survey) {
   /**
-   * The spec with the anonymous volumes of its container under Compose, mounted by their names.
+   * Mounts the anonymous volumes of the service's former Compose container, by name.
    *
-   * @param adopted by {@code SERVICE:TARGET}; those that are found now are added
+   * @param adopted volume names by {@code SERVICE:TARGET}; newly found ones are added
    */
   ServiceSpec adopt(ServiceSpec spec, Map<String, String> adopted) {
     Optional<Boolean> keeps = Labels.policies(spec).volumeRules().keepsAnonymous();
@@ -76,7 +76,10 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     return with;
   }
 
-  /** A task cannot wait for anonymous volumes whose names only a silent node knows. */
+  /**
+   * Refuses or warns if an unresponsive node may have anonymous volumes: a task cannot wait for
+   * volumes whose names are unknown.
+   */
   void checkSilence(ServiceSpec spec, List<Note> notes) {
     List<String> silent =
         DataSearch.nodesOf(stack.state()).stream()
@@ -155,7 +158,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
     return found.keySet().stream().findFirst().orElse(List.of());
   }
 
-  /** Of {@code docker compose run}. */
+  /** Whether {@code docker compose run} created the container. */
   private static boolean isOneOff(DataUser container) {
     return container.name().matches(".*[-_]run[-_]\\p{XDigit}{12}");
   }
@@ -192,7 +195,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
             });
   }
 
-  /** Of another project only on a node that the service may use: elsewhere it has its own disk. */
+  /** Whether Compose still runs this project, or a same-named service on an allowed node. */
   private boolean isPredecessor(DataUser container, NodeId node, ServiceSpec spec) {
     return container.running()
         && container.isOfCompose()
@@ -206,7 +209,7 @@ record ComposeContainers(Stack stack, DataSurvey survey) {
                     .isPresent()));
   }
 
-  /** Only its container tells whose an anonymous volume is. */
+  /** Suggests {@code stop} if there are anonymous volumes: only the container identifies them. */
   private static String stop(DataReport report, String project) {
     return report.containers().stream()
             .filter(one -> one.isOfCompose() && one.project().equals(project))

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gives services the labels that keep them with their data. What runs pinned stays pinned. */
+/** Adds the labels that keep services with their data. A pinned service stays pinned. */
 final class DataLabels {
   private final Stack stack;
   private final DataSurvey survey;
@@ -56,7 +56,7 @@ final class DataLabels {
         && !policies.volumeRules().perNode();
   }
 
-  /** Replicas that start first keep that order, which one writer for each slot would take away. */
+  /** Adds the label that keeps anonymous volumes, unless it costs replicas their start-first. */
   static ServiceSpec keepingAnonymous(Stack stack, DataSurvey survey, ServiceSpec spec) {
     Optional<String> before =
         stack
@@ -119,7 +119,7 @@ final class DataLabels {
       return false;
     }
     if (Specs.overlaps(written, data.source())) {
-      // What was shared stays so while a node is away, or after one has joined that lacks it.
+      // Data that was shared stays unpinned if a node is away, or a new node lacks it.
       boolean wasShared =
           judgedBefore
               && (seen.filled().size() > seen.copies()
@@ -127,14 +127,12 @@ final class DataLabels {
                       && VolumePins.isSingle(running.orElseThrow().spec())));
       return !wasShared;
     }
-    // Of what nobody writes, each copy is as good as another.
+    // Copies of read-only data are interchangeable, so pin only if there may be just one.
     return !judgedBefore
         && (seen.copies() == 1 || (seen.copies() == 0 && !seen.silent().isEmpty()));
   }
 
-  /**
-   * Writers that their constraints keep apart, as the members of a cluster, each mean their own.
-   */
+  /** Whether constraints keep the data's writers apart, so that each has its own copy. */
   private boolean isOneOfMany(ServiceSpec spec, LocalData data) {
     Stream<ServiceSpec> here =
         all.stream()
@@ -160,7 +158,7 @@ final class DataLabels {
         .filter(running -> DataClaims.mounted(running.spec(), 1).contains(data));
   }
 
-  /** Replicas spread unless the data is one slot's, has a node, or is another service's too. */
+  /** Whether the data pins all replicas: it is per slot, pinned, or used by another service. */
   private boolean tiesReplicas(ServiceSpec spec, LocalData data) {
     boolean spreads =
         mounting(spec, data).filter(running -> !running.policies().pinned()).isPresent();

@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What a plan says of the stack's data. */
+/** Builds the lines of a deploy plan that describe the stack's volumes and bind mounts. */
 final class DataLines {
   private static final int MAX_LINES = 200;
 
@@ -173,7 +173,7 @@ final class DataLines {
     }
   }
 
-  /** The engine's name for an anonymous volume tells nobody whose it is. */
+  /** Names an adopted anonymous volume by service and target, since its own name is random. */
   private String nameOf(LocalData data) {
     return wanted.memory().volumes().entrySet().stream()
         .filter(adopted -> adopted.getValue().equals(data.source()))
@@ -210,7 +210,7 @@ final class DataLines {
     return nodes.isEmpty() ? "" : "; another copy is on " + Locator.names(after.state(), nodes);
   }
 
-  /** Those without a pin. Those with one are among the service's ties. */
+  /** Adds lines for unpinned anonymous volumes. Pinned ones are listed with the other data. */
   private void anonymous(Service service, DataAdvice advice) {
     ServiceSpec spec = service.spec();
     VolumeRules rules = service.policies().volumeRules();

@@ -14,7 +14,7 @@ import java.util.List;
 
 /** The notes of a plan about data. All are {@code info}, so that {@code --strict} passes. */
 record DataNotes(Stack after, Wanted wanted, List<Note> all) {
-  /** A volume that the user probably believes to exist. */
+  /** Adds a note if a volume that the user probably expects to exist starts empty. */
   void missing(LocalData data, Service user) {
     DataSurvey survey = wanted.survey();
     Sightings namesake =

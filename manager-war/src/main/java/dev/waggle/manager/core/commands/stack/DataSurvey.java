@@ -20,21 +20,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a deploy has asked the nodes, and their answers.
+ * A deploy's query for local data, and the nodes' answers.
  *
- * @param project the name that Compose would give the project by its directory; may be empty text
+ * @param project the project name that Compose would derive from the directory; may be empty
  */
 public record DataSurvey(DataQuery query, Inventory inventory, String project) {
-  /** Far more than an image has. The names come from workers, and each costs the leader time. */
+  /** Limits a slot's anonymous volumes. Workers report them, and each costs the leader time. */
   private static final int MAX_KEPT = 50;
 
   public static final DataSurvey NONE =
       new DataSurvey(DataSearch.queryFor(List.of()), Inventory.NONE, "");
 
   /**
-   * Asks nobody if all services exist and none has data.
+   * Queries the nodes, unless all services exist and none mounts local data.
    *
-   * @param more paths beside those of the specs
+   * @param more paths to query in addition to those in the specs
    */
   static DataSurvey of(
       Stack stack, List<ServiceSpec> specs, List<String> more, String directory, NodeDisks disks) {
@@ -64,7 +64,7 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
     return new DataSurvey(query, disks.ask(stack.state().nodes().values(), query), project);
   }
 
-  /** By its tag: the box may have an earlier build of it. */
+  /** Returns the image's tag rather than its digest: the node may have an earlier build. */
   private static String image(ServiceSpec spec) {
     return spec.labelsOrEmpty().getOrDefault(Labels.STACK_IMAGE, Specs.image(spec));
   }
@@ -77,7 +77,7 @@ public record DataSurvey(DataQuery query, Inventory inventory, String project) {
     return Sightings.of(state, inventory, data);
   }
 
-  /** Empty if no node has the image. */
+  /** Returns the image's {@code VOLUME} paths; empty if no node has the image. */
   Optional<List<String>> imageVolumes(ServiceSpec spec) {
     return inventory.reports().values().stream()
         .flatMap(report -> Stream.ofNullable(report.imageVolumes().get(image(spec))))

@@ -34,9 +34,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The part of {@link StackWriter} that pins the data which the nodes have shown. */
+/** The part of {@link StackWriter} that pins the data which the nodes reported. */
 record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wanted) {
-  /** Before the services are written: afterwards a pin whose data was removed has users again. */
+  /** Releases the pins of removed data. Must run before the written services use them again. */
   void prepare() {
     if (wanted.memory().keepsData()) {
       Features.require(draft, context, Feature.LOCAL_DATA)
@@ -49,7 +49,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
         .release(draft, context.wallClock(), wanted.survey().query(), wanted.survey().inventory());
   }
 
-  /** Returns why data gets no node yet, by its key. What only a person can decide is refused. */
+  /** Pins the data, and returns by key why some must wait. Refuses if the user must decide. */
   Map<String, String> pin(List<StackPlan.Change> changes) {
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
@@ -100,7 +100,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
     location.store(draft, context.wallClock(), pins);
   }
 
-  /** A service or a stack under a new name would start a second server on the same files. */
+  /** Refuses a renamed service or stack that would start a second server on the same files. */
   private void refuseTwin(VolumePins pins, Service service) {
     if (!wanted.memory().keepsData()
         || before.service(service.name()).isPresent()
@@ -148,7 +148,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
                 .toList());
   }
 
-  /** Their pins may have gone with a node that has joined anew, or with a restore. */
+  /** Returns the slot's kept anonymous volumes. A rejoin or restore may have lost their pins. */
   private List<LocalData> kept(Service service, long slot) {
     VolumeRules rules = service.policies().volumeRules();
     return VolumePins.follows(service)
@@ -158,7 +158,7 @@ record DataWriter(Draft draft, DecisionContext context, Stack before, Wanted wan
         : List.of();
   }
 
-  /** Where a new service that is not pinned is tried first. */
+  /** Returns the only node with the data, where a new unpinned service is tried first. */
   private Optional<NodeId> onlyCopy(Service service) {
     List<NodeId> nodes =
         DataClaims.mounted(service.spec(), 1).stream()

@@ -24,10 +24,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Images get their digests as with {@code docker stack deploy}, so that switching restarts nothing.
+ * Pins images to digests as {@code docker stack deploy} does, so that switching between the two
+ * commands restarts nothing.
  */
 public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
-  /** A question to a registry. */
+  /** A digest lookup at a registry. */
   public record Lookup(String image, Optional<String> auth) {
     @Override
     public String toString() {
@@ -47,9 +48,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
         .map(image -> new Lookup(image, auth(spec)));
   }
 
-  /**
-   * A registry secret, which this deploy may bring; else what the service has for that registry.
-   */
+  /** Returns credentials from a registry secret, possibly this deploy's, or else the service. */
   private Optional<String> auth(ServiceSpec spec) {
     return RegistryPrefix.covering(image(spec)).stream()
         .flatMap(
@@ -68,7 +67,7 @@ public record ImagePins(Stack stack, StackSpecs specs, ResolveImage mode) {
                     .flatMap(service -> RegistryLogin.forRegistryOf(service, spec)));
   }
 
-  /** Without an answer, an image whose name has not changed keeps the digest that runs. */
+  /** Adds the digests. If a lookup failed, an unchanged image keeps its deployed digest. */
   public List<ServiceSpec> pinned(Map<Lookup, HostEngine.Manifest> found) {
     return specs.services().stream()
         .map(

@@ -21,13 +21,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What an editor gets of a revision's source, and how the rest returns without leaving the swarm.
+ * Gives an editor the Compose files of a revision. Its other inputs never leave the swarm, and are
+ * filled in again when the edited files are deployed.
  */
 public final class KeptInputs {
   private KeptInputs() {}
 
   /**
-   * @param secrets the inputs that secrets restore: apart, because a plan shows what reaches a spec
+   * @param secrets inputs restored from secrets; separate, since a plan shows values in specs
    */
   public record Completed(StackSource source, Map<Input, Payload> secrets) {}
 
@@ -58,7 +59,7 @@ public final class KeptInputs {
         hidden);
   }
 
-  /** The request's source with what it keeps. What is gone, the loader will report as missing. */
+  /** Adds the stored inputs that the request keeps. The loader reports any that are gone. */
   public static Completed completed(Stack stack, DeployRequest request) {
     KeptSource kept = stack.newest().flatMap(StackRevision::source).orElse(KeptSource.NONE);
     Map<String, Payload> files = new TreeMap<>(kept.source().files());
@@ -72,7 +73,7 @@ public final class KeptInputs {
       if (supply.secret() && data.isPresent()) {
         secrets.put(input, data.get());
       } else if (input.kind() == Input.Kind.FILE) {
-        // The kept lines of an env file must not stand in for a whole that is gone.
+        // Only some lines of an env file are stored. They must not replace a missing full file.
         files.compute(input.name(), (path, lines) -> data.orElse(null));
       }
     }

@@ -23,7 +23,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
   static final int MOST_PER_STACK = 10;
   static final long MOST_BYTES = 16L << 20;
 
-  /** The number of the newest revision afterwards. */
+  /** Stores a revision if anything changed. Returns the newest revision's number. */
   long store(Wanted wanted, StackWriter.Written written, String check, String message) {
     StackRevision newest = before.newest().orElse(null);
     boolean changed = !written.changes().isEmpty();
@@ -64,7 +64,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     return number;
   }
 
-  /** To change its mode, a service is removed first. No rollback should lead into that gap. */
+  /** Whether a removed service is recreated, as for a mode change. That gap gets no revision. */
   private boolean isRecreated(StackPlan.Change drift) {
     return drift.action() == StackPlan.Action.REMOVE
         && draft.state().serviceNamed(drift.name()).isPresent();
@@ -77,7 +77,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
         && Drift.of(before, newest).isEmpty();
   }
 
-  /** Notes how a revision has fared that was still being watched. */
+  /** Records the final state of a revision whose rollout was still being watched. */
   private void close(StackRevision revision) {
     Rollout last = StackReport.worst(StackReport.status(before).services());
     if (last != Rollout.CONVERGED
@@ -127,7 +127,7 @@ record Revisions(Draft draft, DecisionContext context, StackCodec codec, Stack b
     }
   }
 
-  /** Oldest first; never a stack's newest, or the one that a rollback would take. */
+  /** Returns deletable revisions, oldest first: never a stack's newest or its rollback target. */
   private List<StackRevision> dispensable(Stream<StackRevision> revisions) {
     return revisions
         .filter(

@@ -23,9 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The revision to which a stack goes back, as what is wanted of it. Nothing is parsed or pulled.
- */
+/** Builds a rollback's desired state from a stored revision. Nothing is parsed or pulled. */
 final class RollbackTarget {
   private RollbackTarget() {}
 
@@ -96,7 +94,7 @@ final class RollbackTarget {
         DataSurvey.NONE);
   }
 
-  /** Whether the last change, which a rollback undoes, was another client's. */
+  /** Whether the stack drifted from its newest revision, so that a rollback returns to that. */
   private static boolean wasLeft(Stack stack, StackRevision newest) {
     return newest.hasConverged()
         && Drift.of(stack, newest).stream()

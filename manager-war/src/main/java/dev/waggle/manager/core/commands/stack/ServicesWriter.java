@@ -46,7 +46,7 @@ record ServicesWriter(
     Wanted wanted,
     List<Change> changes,
     List<Note> notes) {
-  /** Returns the services that are not wanted, and stay. */
+  /** Removes services that left the file, if pruning. Otherwise returns their names. */
   List<String> prune() {
     List<String> leftOver = new ArrayList<>();
     Set<String> named =
@@ -72,7 +72,7 @@ record ServicesWriter(
 
   private record Step(ServiceSpec spec, Optional<Service> running, List<Field> fields) {}
 
-  /** Returns how many stay as they are. */
+  /** Writes the services that changed. Returns the number of unchanged ones. */
   int writeAll() {
     List<Step> steps =
         wanted.services().stream()

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Changes of a service's mounts and labels. */
+/** Helpers that read and change the mounts and labels in a service's spec. */
 final class Specs {
   private Specs() {}
 
@@ -27,7 +27,7 @@ final class Specs {
     return mounts(spec).stream().filter(mount -> isAt(mount, target)).findFirst();
   }
 
-  /** In the place of the mount with that target, or else at the end. */
+  /** Replaces the mount with the same target, or else appends the mount. */
   static ServiceSpec withMount(ServiceSpec spec, Mount mount) {
     String target = mount.target().orElse("");
     List<Mount> all = new ArrayList<>(mounts(spec));
@@ -44,7 +44,7 @@ final class Specs {
     return LocalData.normalized(mount.target().orElse("")).equals(LocalData.normalized(target));
   }
 
-  /** The file's own value wins. */
+  /** Adds the label, unless the spec already has it. */
   static ServiceSpec withLabel(ServiceSpec spec, Label label, String value) {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     labels.putIfAbsent(label.key(), value);

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.commands.stack;
 
 import java.util.List;
 
-/** Port: what the core cannot compute without a library. All calls are pure. */
+/** Serialization and hashing for stacks, which need a library. All methods are pure. */
 public interface StackCodec {
-  /** Of a record, as the log has it. */
+  /** Returns the size of a record as encoded in the Raft log. */
   long bytes(Object value);
 
   /** A short hash of records, texts and lists of them. */

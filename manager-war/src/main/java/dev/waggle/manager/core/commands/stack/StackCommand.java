@@ -29,17 +29,17 @@ import java.util.stream.Collectors;
 
 /** A deploy or a rollback: all objects and the revision in one transaction, or nothing. */
 public final class StackCommand implements Command<StackCommand.Done> {
-  /** An entry of the log has 2 MB. The rest is for what the deciders add to the services. */
+  /** A log entry holds 2 MB. The remainder is reserved for the deciders' changes. */
   private static final long MOST_BYTES = 1_900_000;
 
-  /** These follow from how far a rollout is, which must not outdate a check. */
+  /** These actions depend on rollout progress, so the plan's check hash leaves them out. */
   private static final Set<StackPlan.Action> BY_PROGRESS =
       Set.of(StackPlan.Action.RUN, StackPlan.Action.RETRY);
 
   private static final int LONGEST_MESSAGE = 500;
 
   /**
-   * The result. Its text is what a repeated request is answered from.
+   * The result. Its string form is stored to answer retries.
    *
    * @param plan absent if the request was carried out before
    */
@@ -55,7 +55,7 @@ public final class StackCommand implements Command<StackCommand.Done> {
   }
 
   /**
-   * @param check of the plan that the caller has seen
+   * @param check the hash of the plan that the caller reviewed; a different plan is refused
    */
   public record Options(Optional<String> check, String message, boolean strict) {}
 
@@ -124,7 +124,8 @@ public final class StackCommand implements Command<StackCommand.Done> {
       draft.state().revisionsOf(name).forEach(draft::remove); // it was removed in this round
     }
     Stack before = Stack.named(draft.state(), name).orThrow();
-    // Checks stand in CI logs. Without the key they would let anybody test guesses of a password.
+    // Check hashes appear in CI logs. Without the key, anyone could test password guesses against
+    // them.
     String key = draft.state().cluster().orElseThrow().bookkeeping().managerToken();
     String asked = codec.hash(List.of(key, requestHash));
     if (before

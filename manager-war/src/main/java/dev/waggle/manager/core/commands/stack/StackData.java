@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Turns what the files say into specs that find their data. It runs on the request's thread. */
+/** Adapts the loaded specs so that services find their data. Runs on the request thread. */
 public record StackData(Stack stack, List<WrittenBind> binds, NodeDisks disks) {
   /**
    * Asks the nodes, which may take seconds.

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a deploy or a rollback makes of a stack.
+ * The desired state of a stack after a deploy or rollback.
  *
  * @param services with pinned images; networks by name, secrets and configs by name or id
  * @param prune whether the stack's other services are removed
@@ -44,7 +44,7 @@ public record Wanted(
     return "Wanted" + services.stream().map(ServiceSpec::nameOrEmpty).toList();
   }
 
-  /** The result, or a refusal that names the object and its line. */
+  /** Runs a write. A rejection is rethrown with the object's name or its line in the file. */
   <R> R attempt(String type, String name, Supplier<? extends Verdict<? extends R>> write) {
     try {
       return write.get().orThrow();

@@ -34,9 +34,9 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What clients do to cluster volumes. No command waits for a plugin. */
+/** API commands on cluster volumes. No command waits for a plugin. */
 public final class VolumeCommands {
-  /** Each round visits them all. */
+  /** Limits the number of volumes, because each round visits all of them. */
   private static final int MOST = 1_000;
 
   private VolumeCommands() {}
@@ -103,7 +103,8 @@ public final class VolumeCommands {
               Rejection.StoreCode.RESOURCE_EXHAUSTED,
               "a swarm can have " + MOST + " cluster volumes: remove one first"));
     }
-    // The plugin would answer the same name with the same storage. A mount by group tells no name.
+    // The plugin would reuse the storage of a force-removed volume with this name. A mount by group
+    // does not record the name, so match the group too.
     List<String> sources = List.of(name, VolumeNeed.GROUP + spec.group().orElse(""));
     return state.tasks().stream()
         .filter(task -> task.volumes().isPresent() && !task.state().isTerminal())
@@ -121,7 +122,7 @@ public final class VolumeCommands {
                         + " still uses a removed volume of this name or group: stop it first"));
   }
 
-  /** Docker takes only ids, although its manual gives names. */
+  /** Resolves secrets by id or name. Docker accepts only ids, although its manual shows names. */
   private static Verdict<Map<String, String>> secrets(ClusterState state, VolumeSpec spec) {
     Map<String, String> names = new TreeMap<>();
     List<String> missing = new ArrayList<>();
@@ -152,7 +153,7 @@ public final class VolumeCommands {
   /**
    * Only the availability can change.
    *
-   * @throws RejectedException if there is no such word
+   * @throws RejectedException if the availability is invalid
    */
   public static Command<VolumeId> update(
       String reference, long version, Optional<String> availability) {
@@ -173,7 +174,7 @@ public final class VolumeCommands {
                     : Verdict.refused(Rejection.outOfSequence()));
   }
 
-  /** Has the plugin delete the storage, and then the volume goes. */
+  /** Marks the volume for removal. It is removed once the plugin has deleted the storage. */
   public static Command<VolumeId> remove(String reference) {
     return on(
         reference,
@@ -187,7 +188,7 @@ public final class VolumeCommands {
                     : Verdict.refused(Rejection.failedPrecondition("volume is still in use")));
   }
 
-  /** {@code rm --force}: the storage stays as it is, and tasks that run go on. */
+  /** {@code rm --force}: removes only the record. The storage and running tasks are kept. */
   public static Command<VolumeId> forget(String reference) {
     return on(
         reference,

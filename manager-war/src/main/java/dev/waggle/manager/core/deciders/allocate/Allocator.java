@@ -35,16 +35,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives networks, nodes, services and tasks what they need to be reached, in this order. Who holds
- * what is read from the state. It remembers only who waits, so that a round checks what has changed
- * and those who may now get what they lacked; a check of everything finds them again.
+ * Allocates subnets, addresses and ports to networks, nodes, services and tasks, in this order.
+ * Allocations are read from the state. Only the waiting objects are kept in memory, so a round
+ * checks just those and the changed ones. A full check rebuilds that memory.
  */
 public final class Allocator implements Decider {
-  /** Message of a task whose addresses are decided and whose node is not. */
+  /** Status message of a task that has its addresses, but no node yet. */
   public static final String ALLOCATED = "pending task scheduling";
 
   /**
-   * Message of a task that lacks something. The state says so by this text alone: it never changes.
+   * Status message of a task that waits for allocation. It is the only stored marker of that
+   * condition, so the text must never change.
    */
   static final String WAITING = "pending network allocation";
 
@@ -53,14 +54,14 @@ public final class Allocator implements Decider {
   private final Map<NetworkId, String> unsettledNetworks = new HashMap<>();
   private final Set<NodeId> unsettledNodes = new HashSet<>();
 
-  /** The spaces that a service or its tasks wait for. */
+  /** The number spaces in which a service or its tasks wait for a free number. */
   private final Map<ServiceId, Set<String>> unsettledServices = new HashMap<>();
 
   private final Map<NodeId, List<String>> usedByNode = new HashMap<>();
   private Set<Subnet> used = Set.of();
   private Table<NetworkId, Overlay> everywhere = Table.empty();
 
-  /** One that knows no more than the state. */
+  /** Creates an allocator that knows of no recently released addresses. */
   public Allocator() {
     this(new Releases());
   }
@@ -85,7 +86,7 @@ public final class Allocator implements Decider {
     Set<String> freed = quarantine.update(draft, context.clusterMillis());
     List<String> ingress = ingressSpaces(draft.state());
     if (!Collections.disjoint(freed, ingress)) {
-      freed.addAll(ingress); // who waits for one of them takes any
+      freed.addAll(ingress); // a waiter can use any ingress network
     }
     Pools pools = new Pools(draft, quarantine);
     Map<NetworkId, String> reasons = Map.copyOf(unsettledNetworks);
@@ -108,7 +109,7 @@ public final class Allocator implements Decider {
         .toList();
   }
 
-  /** The next round gives the extension its subnet, and those who wait their addresses. */
+  /** Extends a full ingress network. The next round allocates the subnet and the addresses. */
   private void growIngress(Draft draft, DecisionContext context, List<String> spaces) {
     ClusterState state = draft.state();
     boolean isFull =
@@ -124,7 +125,7 @@ public final class Allocator implements Decider {
     }
   }
 
-  /** Neither a node nor a service that waits may take the address that a restart has just freed. */
+  /** Serves replacement tasks first, so that they get the addresses that restarts have freed. */
   private void successors(Draft draft, Set<String> freed, TaskAllocation tasks, Pools pools) {
     ServiceAllocation services = new ServiceAllocation(draft, pools);
     new TreeSet<>(due(draft, freed, false))
@@ -146,7 +147,7 @@ public final class Allocator implements Decider {
     due.forEach(unsettledNetworks::remove);
     NetworkAllocation allocation =
         new NetworkAllocation(draft, context, pools, new SubnetChoice(draft, quarantine, used));
-    // Those that name a subnet come first, or it might be chosen for another.
+    // Networks with an explicit subnet go first, or it might be given to another network.
     due.stream()
         .flatMap(id -> draft.state().networks().get(id).stream())
         .sorted(
@@ -160,7 +161,7 @@ public final class Allocator implements Decider {
                     .ifPresent(why -> unsettledNetworks.put(network.id(), why)));
   }
 
-  /** Returns whether the hosts may use other subnets than before. */
+  /** Updates the set of subnets that the hosts use. Returns whether it may have changed. */
   private boolean checkHosts(Draft draft) {
     boolean differs = draft.isAboutEverything();
     for (NodeId id : draft.changedNodes()) {
@@ -207,7 +208,7 @@ public final class Allocator implements Decider {
     }
   }
 
-  /** The services of which all tasks must be checked. */
+  /** Returns the services whose tasks must all be checked. */
   private Set<ServiceId> due(Draft draft, Set<String> freed, boolean hasOtherReasons) {
     ClusterState state = draft.state();
     Set<NetworkId> networks = draft.changedNetworks();
@@ -218,7 +219,7 @@ public final class Allocator implements Decider {
     networks.stream()
         .flatMap(state.holdings()::tasksOn)
         .forEach(id -> state.tasks().get(id).flatMap(Task::serviceId).ifPresent(due::add));
-    // A node that goes, or loses a guest, frees addresses in other spaces than that of tasks.
+    // Removing a node or a standalone container frees addresses outside the tasks' number space.
     boolean anyMayHelp =
         hasOtherReasons
             || !networks.isEmpty()
@@ -272,13 +273,14 @@ public final class Allocator implements Decider {
         || task.bookkeeping().trial().isPresent();
   }
 
-  /** Returns whether that is news. */
+  /** Records the service's shortage. Returns false if it was already recorded. */
   private boolean waits(ServiceId service, Shortage shortage) {
     return unsettledServices.computeIfAbsent(service, id -> new HashSet<>()).add(shortage.space());
   }
 
   /**
-   * Successors first: what a task frees is for its own slot. Then the one that has waited longest.
+   * Returns the tasks to check, oldest first. Replacements precede all others, so that a freed
+   * address stays in its slot.
    */
   private static List<Task> dueTasks(Draft draft, Set<ServiceId> services) {
     ClusterState state = draft.state();

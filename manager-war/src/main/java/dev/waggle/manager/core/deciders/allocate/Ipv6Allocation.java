@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Gives a network its IPv6 subnet and gateway, in the spelling of engines and kernels. */
+/** Allocates a network's IPv6 subnet and gateway, in canonical notation. */
 final class Ipv6Allocation {
   private Ipv6Allocation() {}
 
@@ -37,7 +37,7 @@ final class Ipv6Allocation {
         Extra.NONE);
   }
 
-  /** With 56 bits that are as random as the network's id, no two are the same (RFC 4193). */
+  /** Derives a unique local /64 (RFC 4193) from a 56-bit hash of the network's id. */
   private static String uniqueLocal(Network network) {
     long hash =
         UUID.nameUUIDFromBytes(network.key().getBytes(StandardCharsets.US_ASCII))

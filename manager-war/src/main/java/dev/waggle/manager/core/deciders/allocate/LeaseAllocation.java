@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The leases of one node, made equal to its claims as far as addresses are free. It runs before
- * anything else takes an address in the round, since a pool looks ahead.
+ * Reconciles a node's address leases with its claims, as far as addresses are free. Must run before
+ * any other address is taken in the round, because a {@link NumberPool} prefetches its next number.
  */
 record LeaseAllocation(Draft draft, Pools pools) {
   /**
-   * An address on a network.
+   * A requested address on a network.
    *
-   * @param ip empty for any
+   * @param ip empty if any address will do
    */
   record Wanted(NetworkId network, Optional<String> ip) {
     static Wanted by(Request request) {
@@ -40,7 +40,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
     }
   }
 
-  /** Returns what the node does not get. */
+  /** Updates the node's leases. Returns the addresses that could not be granted. */
   List<Wanted> settle(NodeId id) {
     Optional<NodeNetwork> found = partOf(id);
     if (found.isEmpty()) {
@@ -59,7 +59,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
       if (requests.contains(lease.request()) || part.reported().leases().isEmpty()) {
         leases.put(address, lease);
       } else if (chosen.containsKey(address)) {
-        // The node believes in a lease that it has let go only when it answers a new request.
+        // A node accepts a lease that it has released only if it carries the new request's id.
         String request = chosen.get(address);
         leases.put(
             address, request.isEmpty() ? lease : new Lease(lease.network(), lease.ip(), request));
@@ -98,7 +98,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
     return lacking;
   }
 
-  /** The addresses that the node names, each with the first request for it, if there is one. */
+  /** Maps each specific address that the node claims to its first request's id, or to "". */
   private static Map<Wanted, String> chosen(LeaseClaims claims) {
     Map<Wanted, String> requests = new HashMap<>();
     Map<Wanted, String> chosen = new LinkedHashMap<>();
@@ -128,7 +128,7 @@ record LeaseAllocation(Draft draft, Pools pools) {
         && (runsHere || pools.isFree(Holding.guests(address.network()), number));
   }
 
-  /** The network, if it takes guests and has such an address. */
+  /** Returns the network, if it is attachable and its subnet contains the address. */
   private Optional<Overlay> overlay(Wanted address) {
     return draft
         .state()

@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The allocator's steps for standalone containers: it grants leases, and recalls the slices that
- * stand in somebody's way. It remembers only which nodes lack something.
+ * Allocates addresses for standalone containers: grants leases, and recalls a node's slice (its
+ * block of addresses) when others need it. Only the unmet requests are kept in memory.
  */
 final class Leases {
   private final SortedMap<NodeId, List<Wanted>> lacking = new TreeMap<>();
@@ -48,11 +48,11 @@ final class Leases {
   }
 
   /**
-   * Asks for all slices of a network that has no address left, and for the one that holds an
-   * address that a user has chosen. A node that is cut off may use its slice, so only its own word
-   * frees it.
+   * Recalls all slices of an exhausted network, and any slice with an address that a user
+   * requested. A partitioned node may still use its slice, so it is freed only when the node
+   * confirms.
    *
-   * @param awaited the spaces that services wait for
+   * @param awaited the number spaces that services wait for
    */
   void recall(Draft draft, DecisionContext context, Collection<Set<String>> awaited) {
     if (lacking.isEmpty() && awaited.isEmpty()) {
@@ -80,14 +80,14 @@ final class Leases {
     }
   }
 
-  /** Empty if nothing more is recalled from the node. */
+  /** Returns the node's network state with the new recalls, or empty if there are none. */
   private static Optional<NodeNetwork> recalling(
       Draft draft, NodeNetwork part, List<Wanted> wanted) {
     Stream<NetworkId> needed =
         wanted.stream()
             .filter(one -> one.ip().map(ip -> isIn(part.shareOf(one.network()), ip)).orElse(true))
             .map(Wanted::network)
-            // Else the next round would end the recall, and begin it again.
+            // Otherwise the next round would end the recall and start it again.
             .filter(id -> NodeAllocation.isShort(draft.state().holdings(), part, id));
     List<NetworkId> all = Stream.concat(part.recalled().stream(), needed).distinct().toList();
     return all.equals(part.recalled()) ? Optional.empty() : Optional.of(part.withRecalled(all));

@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Gives a network its subnet, gateway and VNI, and moves an idle one out of a host's way. Its spec
- * was checked when it was created.
+ * Allocates a network's subnet, gateway and VNI. Moves an unused network whose subnet overlaps a
+ * host's. The spec was validated when the network was created.
  */
 record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, SubnetChoice subnets) {
 
   /**
-   * Returns why the network is not as it should be; it is worth another try when something is
-   * freed.
+   * Allocates or moves the network. Returns the reason on failure; the caller retries when a subnet
+   * or number is freed.
    */
   Optional<String> settle(Network network) {
     if (!Overlay.isAskedBy(network)) {
@@ -47,7 +47,7 @@ record NetworkAllocation(Draft draft, DecisionContext context, Pools pools, Subn
         : allocate(network).map(why -> "network " + network.name() + ": " + why);
   }
 
-  /** What the user has said of its IPv4 addresses. */
+  /** Returns the IPv4 pools that the user specified. */
   static List<IpamConfig> asked(Network network) {
     return network.spec().ipamOptions().flatMap(IpamOptions::configs).orElse(List.of()).stream()
         .filter(pool -> !pool.isIpv6())

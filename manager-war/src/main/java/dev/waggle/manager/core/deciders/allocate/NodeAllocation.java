@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Gives a node that carries networks its number, its address on ingress and its slices. */
+/** Allocates a node's number, its ingress address and its slices of attachable networks. */
 record NodeAllocation(Draft draft, Pools pools) {
-  /** Returns whether the node has all that it needs, and nothing of a removed network. */
+  /** Allocates for the node. Returns true if nothing is missing or waits to be released. */
   boolean settle(Node node) {
     Optional<NodeNetwork> found =
         node.bookkeeping()
@@ -28,7 +28,7 @@ record NodeAllocation(Draft draft, Pools pools) {
     }
     NodeNetwork part = found.get();
     Holdings holdings = draft.state().holdings();
-    // A slice stays while tasks stop on a removed network: an engine cannot change it under them.
+    // Keep a removed network's slice until its tasks stop: the engine cannot change it in use.
     Map<String, String> shares = new TreeMap<>(part.shares());
     shares
         .keySet()
@@ -47,7 +47,7 @@ record NodeAllocation(Draft draft, Pools pools) {
             .or(() -> pools.ingress(Optional.empty()));
     for (Overlay overlay : holdings.everywhere()) {
       if (overlay.network().spec().isIngress() && !ingress.equals(Optional.of(overlay))) {
-        continue; // one address serves for all of them
+        continue; // one address serves all ingress networks
       }
       boolean isRecalled = recalled.contains(overlay.id());
       if (isRecalled && (isReturned(part, overlay.id()) || part.shareOf(overlay.id()).isEmpty())) {
@@ -76,8 +76,8 @@ record NodeAllocation(Draft draft, Pools pools) {
   }
 
   /**
-   * Whether a recall stays. It ends only after the node has seen its slice go, so that no old word
-   * of the node frees the next one.
+   * Whether the recall of a slice continues. It ends only after the node has seen the slice
+   * removed, so that a stale report cannot free the node's next slice.
    */
   static boolean isShort(Holdings holdings, NodeNetwork part, NetworkId id) {
     return holdings
@@ -96,7 +96,8 @@ record NodeAllocation(Draft draft, Pools pools) {
   }
 
   /**
-   * A manager that has joined with an older version lacks what nodes held, and may give it again.
+   * Whether the number has only one holder. A manager that joined with an older version lacks the
+   * nodes' allocations, and may have allocated it twice.
    */
   private boolean isItsOwn(Holding held) {
     return !draft.state().holdings().isShared(held.space(), held.number());

@@ -14,9 +14,9 @@ import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 
 /**
- * The free numbers of one space, for one round, which checks each at most once. Those that rest
- * come last, the oldest first: nobody waits while something is free and not {@linkplain Pins
- * pinned}.
+ * The free numbers of one space during one round. Quarantined numbers come last, oldest first, so
+ * nothing waits while a number is free and not {@linkplain Pins pinned}. Candidates are scanned
+ * once.
  */
 final class NumberPool {
   private final String space;
@@ -44,7 +44,7 @@ final class NumberPool {
     this.quarantine = quarantine;
   }
 
-  /** Goes on with the other pool when even its quarantined numbers are taken. */
+  /** Sets the pool to fall back on when even the quarantined numbers are taken. */
   NumberPool before(NumberPool other) {
     reserve = Optional.of(other);
     return this;
@@ -76,21 +76,21 @@ final class NumberPool {
     return next.isPresent() || reserve.filter(NumberPool::hasNext).isPresent();
   }
 
-  /** Whether there is one for the service, be it a pinned one of its own. */
+  /** Whether a number is available to the service, including pinned ones that it last owned. */
   boolean hasNext(ServiceId service) {
     return hasNext()
         || pinnedOf(service).isPresent()
         || reserve.filter(other -> other.hasNext(service)).isPresent();
   }
 
-  /** Its own pinned numbers come last: to an absent node they lead nowhere until it is back. */
+  /** Takes a number. The service's pinned ones come last: an absent node cannot reach them. */
   Optional<Long> take(ServiceId service) {
     return take()
         .or(() -> pinnedOf(service).filter(pinned::remove))
         .or(() -> reserve.flatMap(other -> other.take(service)));
   }
 
-  /** Of a pool that is used up: an absent node that keeps numbers from being handed out. */
+  /** Returns the name of an absent node that pins numbers. Valid once the pool is exhausted. */
   Optional<String> pinnedBy() {
     return pinned.stream()
         .flatMap(number -> quarantine.pins().holder(new Holding(space, number)).stream())
@@ -105,7 +105,6 @@ final class NumberPool {
         .findFirst();
   }
 
-  /** Empty if none is left. */
   Optional<Long> take() {
     if (!hasNext() || next.isEmpty()) {
       return reserve.flatMap(NumberPool::take);

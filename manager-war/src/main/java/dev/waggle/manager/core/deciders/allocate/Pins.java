@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The free addresses and VNIs that some node's network table may still have. Traffic for a service
- * goes there, so only that service may have them again.
+ * Freed addresses and VNIs that may still be in some node's network table. That node still sends
+ * the former service's traffic there, so only that service may reuse them.
  */
 final class Pins {
   private final Releases releases;
   private final SortedMap<NodeId, Absent> absent = new TreeMap<>();
 
-  /** By space, the numbers of all absent nodes; a space is filled in when it is asked for. */
+  /** The numbers pinned by any absent node, by space. Computed lazily. */
   private final Map<String, NumberRuns> ofAll = new HashMap<>();
 
   private record Absent(String hostname, Map<String, String> stored, Map<String, NumberRuns> runs) {
@@ -45,7 +45,7 @@ final class Pins {
     this.releases = releases;
   }
 
-  /** Follows the state, and returns the spaces in which something may have come loose. */
+  /** Updates the pins from the state. Returns the spaces in which numbers may be unpinned. */
   Set<String> update(Draft draft) {
     Set<String> spaces = new HashSet<>(releases.takeConfirmed());
     Set<NodeId> due = draft.changedNodes();
@@ -62,7 +62,7 @@ final class Pins {
           Optional.ofNullable(absent.get(id)).map(Absent::stored).orElse(Map.of());
       if (!now.equals(before)) {
         spaces.addAll(before.keySet());
-        spaces.addAll(now.keySet()); // who waits is told for whom
+        spaces.addAll(now.keySet()); // so that waiting tasks name the absent node
         ofAll.clear();
         absent.remove(id);
         node.filter(found -> !now.isEmpty())
@@ -83,7 +83,7 @@ final class Pins {
         .reduce(NumberRuns.parse(""), NumberRuns::union);
   }
 
-  /** The host name of an absent node that has the number. */
+  /** Returns the hostname of an absent node that pins the number. */
   Optional<String> holder(Holding free) {
     return absent.values().stream()
         .filter(node -> node.has(free))
@@ -95,7 +95,7 @@ final class Pins {
     return releases.ownerOf(free).filter(service::equals).isPresent();
   }
 
-  /** Somebody could use the number. */
+  /** Records that an allocation waits for this pinned number. */
   void await(Holding free) {
     releases.await(free);
   }

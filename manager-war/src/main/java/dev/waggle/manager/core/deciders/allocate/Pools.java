@@ -17,8 +17,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What can be handed out in one round. What the round itself frees is not among it: its transaction
- * may be cut between the one that takes and the one that gives back.
+ * The number pools of one round. Numbers freed in the same round are excluded: the transaction may
+ * be split between the change that takes a number and the change that frees it.
  */
 final class Pools {
   static final long FIRST_PORT = 30_000;
@@ -27,12 +27,12 @@ final class Pools {
   private static final long FIRST_VNI = 4_096;
   private static final long LAST_NODE = 65_534;
 
-  /** The slices of a /24 or less: a quarter of its addresses may lie unused in them. */
+  /** Slice limit for a /24 or smaller. These slices reserve a quarter of a /24. */
   private static final int FEW_SLICES = 8;
 
   private static final int SMALL = 24;
 
-  /** A smaller range has no room for a slice beside its tasks. */
+  /** Prefix length of the smallest range with room for both a slice and tasks. */
   private static final int SMALLEST = 27;
 
   private final Draft draft;
@@ -48,7 +48,7 @@ final class Pools {
     return serial(Holding.ports(protocol), FIRST_PORT, LAST_PORT);
   }
 
-  /** The first ingress network that has an address left, be it only for that service. */
+  /** Returns the first ingress network with an address for the service, or else the first. */
   Optional<Overlay> ingress(Optional<ServiceId> service) {
     List<Overlay> all = draft.state().holdings().ingressOverlays();
     return Stream.concat(
@@ -67,8 +67,8 @@ final class Pools {
   }
 
   /**
-   * The upper half of an attachable network comes late: nodes that join later need slices there.
-   * Further subnets follow it.
+   * Returns the network's address pool. The upper half of an attachable network is used late,
+   * because new nodes need slices there. Additional subnets come last.
    */
   NumberPool addresses(Overlay overlay) {
     return pools.computeIfAbsent(
@@ -94,10 +94,10 @@ final class Pools {
   }
 
   /**
-   * A free slice. An engine hands out all of one, so all must be unused. The top comes last,
-   * because users choose their fixed addresses there.
+   * Takes a slice whose addresses are all unused, since the engine may assign any of them. The top
+   * of the range comes last, because users choose their static addresses there.
    *
-   * @param few whether a small network is to keep most of its addresses for leases
+   * @param few whether a small network keeps most of its addresses for leases
    */
   Optional<Subnet> takeSlice(Overlay overlay, boolean few) {
     String space = Holding.slices(overlay.id());
@@ -110,7 +110,7 @@ final class Pools {
     }
     long size = slice(overlay, range.last()).size();
     Set<Long> reserved = overlay.pools().reserved();
-    reserved.remove(overlay.subnet().last()); // an engine leaves that out itself
+    reserved.remove(overlay.subnet().last()); // the engine skips the broadcast address
     long start = range.first() + range.size() / 4 * 3;
     return pool(
             space,
@@ -127,7 +127,7 @@ final class Pools {
         .map(first -> slice(overlay, first));
   }
 
-  /** Whether a user may choose the address, unless a running guest has it. */
+  /** Whether a user may request the address. Ignores running standalone containers. */
   boolean isOpen(Overlay overlay, long address) {
     return overlay.pools().hasHost(address)
         && isFree(Holding.MACHINES, address)
@@ -164,7 +164,7 @@ final class Pools {
         space, key -> new NumberPool(space, candidates.get(), isFree, quarantine));
   }
 
-  /** From the one after the last that was taken, once around; a new leader goes by the highest. */
+  /** Cycles through the range from the last number taken, or else from the highest held. */
   private LongStream inTurn(String space, long first, long last) {
     long before =
         quarantine

@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Recently freed addresses, subnets and numbers, and the last number taken in each space. Only the
- * leader keeps this: it says which free number is best. Its {@link Pins} say which is not to be
- * had.
+ * Recently freed addresses, subnets and numbers, and the last number taken in each space. This
+ * leader-only state ranks the free numbers. Its {@link Pins} exclude those that must not be reused
+ * yet.
  */
 final class Quarantine {
-  /** By then nodes and clients have forgotten who had it. */
+  /** After this time, nodes and clients no longer cache a number's previous holder. */
   static final long QUARANTINE_MILLIS = 60_000;
 
   private static final int MOST_CURSORS = 4_096;
@@ -36,7 +36,7 @@ final class Quarantine {
   /** Records what was freed since the last round, and returns the spaces that it belongs to. */
   Set<String> update(Draft draft, long nowMillis) {
     if (draft.isAboutEverything()) {
-      lastTaken.clear(); // another leader may have gone on
+      lastTaken.clear(); // another leader may have allocated since
     }
     Iterator<Long> oldest = freedMillis.values().iterator();
     while (oldest.hasNext() && oldest.next() <= nowMillis - QUARANTINE_MILLIS) {
@@ -57,7 +57,7 @@ final class Quarantine {
     return spaces;
   }
 
-  /** When it was freed, in cluster time; empty if its quarantine is over. */
+  /** Returns the cluster time at which the number was freed, if it is still quarantined. */
   Optional<Long> since(Holding free) {
     return Optional.ofNullable(freedMillis.get(free));
   }

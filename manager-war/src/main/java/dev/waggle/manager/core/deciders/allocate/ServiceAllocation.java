@@ -19,9 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives a service its VIPs and the published ports that it has left open. */
+/** Allocates a service's VIPs and dynamic published ports. */
 record ServiceAllocation(Draft draft, Pools pools) {
-  /** Gives what there is, and returns what there is not. */
+  /** Allocates as much as is available, and returns the shortages. */
   List<Shortage> settle(Service service) {
     ServiceSpec spec = service.spec();
     Endpoint endpoint = service.endpoint().changedTo(spec);
@@ -49,7 +49,7 @@ record ServiceAllocation(Draft draft, Pools pools) {
     return shortages;
   }
 
-  /** Whether it had all that it needs before this round, and still has. */
+  /** Whether the service is fully allocated and unchanged in this round. */
   boolean isSettled(Service service) {
     return !draft.changes(service)
         && service.endpoint().portsOrEmpty().stream().noneMatch(PortConfig::isDynamic)
@@ -65,7 +65,7 @@ record ServiceAllocation(Draft draft, Pools pools) {
                         .isEmpty());
   }
 
-  /** The ingress network where it has its VIP, or can get one. */
+  /** Returns the ingress network on which the service has a VIP, or can get one. */
   private Optional<Network> ingress(Service service) {
     return draft.state().holdings().ingressOverlays().stream()
         .filter(overlay -> service.endpoint().vipOn(overlay.id()).filter(overlay::has).isPresent())
@@ -91,7 +91,7 @@ record ServiceAllocation(Draft draft, Pools pools) {
             });
   }
 
-  /** A manager of the version before does not know chosen numbers, and lets a user name one. */
+  /** Also true for a duplicate: an older manager lets users claim an allocated dynamic port. */
   private boolean needsNumber(PortConfig port) {
     return Features.isEnabled(draft.state(), Feature.OVERLAY_NETWORKS)
         && (port.isDynamic()

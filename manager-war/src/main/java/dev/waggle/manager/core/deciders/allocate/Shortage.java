@@ -7,10 +7,10 @@ import dev.waggle.model.spec.network.PortProtocol;
 import java.util.stream.Collectors;
 
 /**
- * Why a service or task cannot have what it needs.
+ * The reason why an allocation for a service or task failed.
  *
- * @param space in which something must be freed first; a change of networks may always help
- * @param text for the status of the task
+ * @param space the number space that is exhausted; any change of networks may also help
+ * @param text the error for the task's status
  */
 record Shortage(String space, String text) {
   static Shortage ofNetwork(String text) {

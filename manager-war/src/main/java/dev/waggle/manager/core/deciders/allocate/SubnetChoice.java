@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Finds subnets in the swarm's address pools.
  *
- * @param used what the hosts have for other ends
+ * @param used the subnets that the hosts use outside the swarm
  */
 record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
   private static final int USUAL = 24;
@@ -45,8 +45,9 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
   }
 
   /**
-   * The same, even if workers report that they use all that is left. Those that report most are
-   * ignored first, so one worker can neither stop new networks nor put them on another's subnet.
+   * Like {@link #freeFor}, but ignores workers' host subnets if nothing else is free, largest
+   * report first. So one worker can neither block new networks nor push them onto another host's
+   * subnet.
    */
   Optional<Subnet> freeDespiteWorkers(Network network) {
     return freeFor(network)
@@ -94,12 +95,15 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
     return usedBy(node).mapToLong(subnet -> subnet.last() - subnet.first() + 1).sum();
   }
 
-  /** One of the swarm's size; an attachable network needs room for slices, too. */
+  /** Returns a free subnet. An attachable network gets a larger one, with room for slices. */
   Optional<Subnet> freeFor(Network network) {
     return Overlay.isExtension(network) ? forExtension() : ofUsualSize(network);
   }
 
-  /** From the end of a pool, out of the way of the networks that follow; at most its quarter. */
+  /**
+   * Returns a free subnet for an ingress extension. It lies at the end of a pool, away from later
+   * networks, and takes at most a quarter of the pool.
+   */
   Optional<Subnet> forExtension() {
     for (int length = EXTENSION; length <= SMALLEST_EXTENSION; length++) {
       for (Subnet pool : pools()) {
@@ -136,8 +140,8 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
   }
 
   /**
-   * The lowest that does not rest, so that a swarm stays in one corner of its pool; else the one
-   * that was freed first.
+   * Returns the lowest free subnet outside quarantine, which keeps the used range compact. If all
+   * are quarantined, returns the one that was freed first.
    */
   private Optional<Subnet> free(int length) {
     SortedMap<Long, Subnet> quarantined = new TreeMap<>();
@@ -162,7 +166,7 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
     return quarantined.values().stream().findFirst();
   }
 
-  /** The subnet of another network that overlaps it. */
+  /** Returns an overlapping subnet of another network, if any. */
   Optional<Subnet> taken(Subnet subnet) {
     return draft
         .state()
@@ -171,7 +175,7 @@ record SubnetChoice(Draft draft, Quarantine quarantine, Set<Subnet> used) {
         .or(() -> draft.base().holdings().overlapping(subnet));
   }
 
-  /** The subnet of a host that overlaps it. */
+  /** Returns an overlapping subnet of a host, if any. */
   Optional<Subnet> ofHosts(Subnet subnet) {
     return used.stream().filter(subnet::overlaps).findFirst();
   }

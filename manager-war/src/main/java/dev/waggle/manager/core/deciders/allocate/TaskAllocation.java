@@ -28,9 +28,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Attaches a task to its networks before it gets a node, and takes its addresses when it has ended.
+ * Attaches a task to its networks before scheduling, and releases its addresses when it ends.
  *
- * @param unsettled why networks have no subnet
+ * @param unsettled for each network without a subnet, the reason
  */
 record TaskAllocation(
     Draft draft, DecisionContext context, Pools pools, Map<NetworkId, String> unsettled) {
@@ -39,9 +39,9 @@ record TaskAllocation(
           + " upgrade or demote the others";
 
   /**
-   * Returns what the task waits for.
+   * Allocates or releases the task's addresses. Returns the shortage that blocks the task, if any.
    *
-   * @param ofService what its service waits for
+   * @param ofService the shortage that blocks its service
    */
   Optional<Shortage> settle(Task task, Optional<Shortage> ofService) {
     if (task.state().isBefore(TaskState.ASSIGNED)
@@ -66,8 +66,8 @@ record TaskAllocation(
   }
 
   /**
-   * Of a removed network only the VNI stays: it keeps the task apart from the subnet's next
-   * network.
+   * Reduces a removed network's attachment to its VNI, which isolates the task on a Down node from
+   * the next network with that subnet.
    */
   private NetworkAttachment whileDown(NetworkAttachment on) {
     return on.addresses().isEmpty() || draft.state().networks().contains(on.network().id())
@@ -89,7 +89,7 @@ record TaskAllocation(
     return task.withNetworksAttachments(Optional.of(attachments).filter(all -> !all.isEmpty()));
   }
 
-  /** All addresses or none: tasks that each held a part could wait for one another. */
+  /** Allocates all addresses or none: tasks with partial allocations could deadlock. */
   private Optional<Shortage> attach(Task task, RetainedSpec spec, Optional<Shortage> ofService) {
     List<NetworkAttachmentConfig> named = spec.taskTemplate().networksOrEmpty();
     if (named.isEmpty() && spec.endpoint().filter(EndpointSpec::needsIngress).isEmpty()) {
@@ -125,7 +125,7 @@ record TaskAllocation(
     return shortage;
   }
 
-  /** On the ingress network where it has its address, or can get one. */
+  /** Returns an attachment to the ingress network where the task has or can get an address. */
   private NetworkAttachment onIngress(Task task, RetainedSpec spec, NetworkAttachment first) {
     return draft.state().holdings().ingressOverlays().stream()
         .filter(overlay -> held(task, overlay).isPresent())
@@ -138,7 +138,7 @@ record TaskAllocation(
         .orElse(first);
   }
 
-  /** The first of the networks that is not there, or has no subnet. */
+  /** Returns a shortage for the first network that does not exist or has no subnet. */
   Optional<Shortage> missing(List<NetworkAttachmentConfig> named, Optional<EndpointSpec> endpoint) {
     ClusterState state = draft.state();
     Stream<Optional<String>> ingress =

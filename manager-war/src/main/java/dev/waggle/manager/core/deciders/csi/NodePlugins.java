@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a node has reported of a volume's plugin. */
+/** Looks up a volume's CSI plugin in a node's description. */
 final class NodePlugins {
   private NodePlugins() {}
 
-  /** Not one without a node id: to the plugin an empty id means all nodes. */
+  /** Finds the plugin. Skips entries without a node id: in CSI an empty id means all nodes. */
   static Optional<CsiInfo> of(Node node, Volume volume) {
     return node.description().csiInfo().orElse(List.of()).stream()
         .filter(
@@ -43,7 +43,7 @@ final class NodePlugins {
                 place -> here.entrySet().containsAll(place.segments().orElse(Map.of()).entrySet()));
   }
 
-  /** Never a worker: a controller gets the secrets of all volumes, and its answers are believed. */
+  /** Only managers qualify: a controller gets all volumes' secrets and is trusted. */
   static boolean mayControl(Node node, Volume volume) {
     return node.role() == Role.MANAGER
         && node.description()

@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cluster volumes that one more task would get on a node. It reads publications, never tasks:
- * the managers may count a task as ended whose container still runs.
+ * Chooses the cluster volumes for a new task on a node. It reads publications, never tasks, because
+ * the managers may consider a task ended while its container still runs.
  */
 public final class VolumeChoice {
   private final ClusterState state;
@@ -46,12 +46,12 @@ public final class VolumeChoice {
     }
   }
 
-  /** Why the task cannot have them all. Viewers read it, and it may quote a plugin. */
+  /** Returns why a volume is unavailable. Redacted: it may quote a plugin, and viewers see it. */
   public Optional<String> obstacle() {
     return obstacle.map(Credentials::without);
   }
 
-  /** Writes the task's claims, and returns it with its volumes. Only without an obstacle. */
+  /** Claims the volumes and returns the updated task. Requires an empty {@link #obstacle}. */
   public Task claim(Draft draft, Task task, DecisionContext context) {
     long stop =
         state
@@ -93,7 +93,7 @@ public final class VolumeChoice {
                 .toList()));
   }
 
-  /** Of a group, a volume that the node already has comes first. */
+  /** Picks a volume, preferring those already on the node. Returns the reason on failure. */
   private Optional<String> pick(VolumeNeed need) {
     List<Pick> all =
         need.candidates().stream()
@@ -142,8 +142,8 @@ public final class VolumeChoice {
             .anyMatch(other -> other.isExclusive() && other.volume().id().equals(volume.id()))) {
       return Optional.of("is taken by another mount of the task");
     }
-    // A machine that has joined anew is the same to the storage: detaching its old node would hit
-    // it.
+    // A machine that rejoined keeps its CSI node id, so detaching its old node would also detach
+    // the new one.
     String machine = NodePlugins.storageNode(node, volume).orElse("");
     boolean single = volume.spec().isSingleNode();
     boolean exclusive = pick.isExclusive();

@@ -29,17 +29,17 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Drains cluster volumes, releases those that no task uses, and names their controllers. It follows
- * the scheduler, so that a task's successor finds the volume still on its node.
+ * Drains cluster volumes, releases unused ones, and assigns their controllers. It runs after the
+ * scheduler, so that a replacement task finds the volume still on its node.
  *
- * <p>No time frees a volume that a node may have mounted. Only that node's word does, or its
- * removal.
+ * <p>A volume that may be mounted is never freed by a timeout alone. Its node must confirm the
+ * unmount, or be removed.
  */
 public final class VolumeKeeper implements Decider {
   private static final long HANDOVER_MILLIS =
       VolumeOrder.LEASE.plus(VolumeOrder.CONTROLLER_CALL).plusSeconds(5).toMillis();
 
-  /** For a removed node that is alive to hear of it, and to unmount. */
+  /** Time for a removed node that is still alive to learn of its removal and unmount. */
   private static final long LEAVE_MILLIS = 15_000;
 
   private final Predicate<NodeId> answers;
@@ -93,7 +93,7 @@ public final class VolumeKeeper implements Decider {
     return dueMillis;
   }
 
-  /** Removed, and there is no storage to delete. A first try that is under way is waited for. */
+  /** Whether the volume is removed, has no storage, and no first create call is in progress. */
   private static boolean isAbandoned(Volume volume) {
     Volume.Bookkeeping kept = volume.bookkeeping();
     return kept.pendingDelete()
@@ -101,7 +101,7 @@ public final class VolumeKeeper implements Decider {
         && (kept.controller().isEmpty() || kept.failure().isPresent());
   }
 
-  /** Another node of the same machine needs the attachment, and will end it. */
+  /** Whether another node on the same machine needs the attachment and will detach it later. */
   private static boolean isCovered(Volume volume, Publication one) {
     return one.phase() == Phase.DETACHING
         && volume.publications().stream()
@@ -143,7 +143,7 @@ public final class VolumeKeeper implements Decider {
     return users.isEmpty() && !one.isLeaving() ? one.in(Phase.UNMOUNTING, context.freshId()) : one;
   }
 
-  /** One manager at a time makes a volume's calls, whoever leads: so none overtakes another. */
+  /** Assigns one manager as controller, across leader changes, so plugin calls stay in order. */
   private Volume controlled(ClusterState state, Volume volume, DecisionContext context) {
     Volume.Bookkeeping kept = volume.bookkeeping();
     boolean needed = VolumeOrders.needsController(volume);
@@ -177,8 +177,8 @@ public final class VolumeKeeper implements Decider {
   }
 
   /**
-   * A new epoch may lack entries, so the volume may have moved. It is attached again. If it has a
-   * single writer, all other nodes must release it first.
+   * Reattaches the volume in a new epoch: log entries may be lost, so it may have moved. If it has
+   * a single writer, all other nodes must release it first.
    */
   private static Volume doubted(ClusterState state, Volume volume, DecisionContext context) {
     boolean oneWriter = volume.spec().sharing() == Sharing.ONEWRITER;

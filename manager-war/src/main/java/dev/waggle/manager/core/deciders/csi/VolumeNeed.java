@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * A mount of a cluster volume.
  *
- * @param candidates the volume that it names, or those of its group, by name
+ * @param candidates the named volume, or the volumes of the named group, sorted by name
  */
 public record VolumeNeed(Mount mount, List<VolumeId> candidates) {
   public static final String GROUP = "group:";

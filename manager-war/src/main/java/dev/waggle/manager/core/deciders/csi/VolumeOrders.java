@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What each agent is to do with cluster volumes. It follows from the state alone. */
+/** Derives each agent's orders (attach, mount and so on) for cluster volumes from the state. */
 public final class VolumeOrders {
   private VolumeOrders() {}
 
@@ -31,7 +31,7 @@ public final class VolumeOrders {
         .toList();
   }
 
-  /** The nodes that may have an order about it. */
+  /** Returns the nodes that may have an order for the volume. */
   public static Stream<NodeId> nodesOf(Volume volume) {
     return Stream.concat(
         volume.bookkeeping().controller().stream(),
@@ -88,7 +88,7 @@ public final class VolumeOrders {
     };
   }
 
-  /** A publication that must end first. Only a new epoch has any. */
+  /** Returns a conflicting publication that must end first. Occurs only after an epoch change. */
   private static Optional<Publication> rival(Volume volume, Publication one) {
     boolean single = volume.spec().isSingleNode();
     return !single && one.holder().isEmpty()

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Writes what agents report of their orders. A node is heard only on an order that it has now. */
+/** Stores the results of volume orders. Ignores results that match no current order of the node. */
 public final class VolumeOutcomes {
   private VolumeOutcomes() {}
 
@@ -37,7 +37,7 @@ public final class VolumeOutcomes {
     };
   }
 
-  /** The plugins of a forecast: a call succeeds at once, unless it has been failing. */
+  /** Simulates the plugins for a forecast: a call succeeds at once, unless it already fails. */
   public static Decider ideal(Predicate<NodeId> answers) {
     return (draft, context) -> {
       ClusterState state = draft.state();

@@ -9,11 +9,10 @@ import dev.waggle.model.object.volume.Publication;
 import dev.waggle.model.object.volume.Publication.Phase;
 import java.util.Optional;
 
-/** Why a cluster volume does not get on, for the operator. */
+/** Explains to the operator why a cluster volume is stuck. */
 public final class VolumeTroubles {
   private VolumeTroubles() {}
 
-  /** Empty while all goes well. */
   public static Optional<String> of(ClusterState state, Volume volume) {
     return ofController(state, volume)
         .or(volume.bookkeeping()::failure)
@@ -40,7 +39,7 @@ public final class VolumeTroubles {
         : Optional.empty();
   }
 
-  /** Completes "the volume …". */
+  /** Describes which node holds the volume, as the rest of a sentence "the volume …". */
   static String heldBy(ClusterState state, Volume volume, Publication one) {
     String name = name(state, one.node());
     boolean listed = state.nodes().contains(one.node());

@@ -23,12 +23,12 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What people should know of a service's pinned data, and what they can do. */
+/** Warnings about a service's pinned data, each with a remedy. */
 public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
   public static final String PER_NODE = Label.VOLUMES.key() + "=" + VolumeRules.PER_NODE;
   private static final int MAX_SLOTS = 50;
 
-  /** What ties its first slots to their nodes. */
+  /** Returns the data that ties the service's first slots to their nodes. */
   public List<LocalData> ties() {
     return LongStream.rangeClosed(1, Math.min(MAX_SLOTS, Math.max(1, service.spec().replicas())))
         .boxed()
@@ -37,14 +37,14 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .toList();
   }
 
-  /** Where the spec may not do what its author expects. */
+  /** Returns warnings about settings that may not do what the spec's author expects. */
   public List<String> ofSpec() {
     return Stream.of(order(), unguardedOrder(), writers(), strays())
         .flatMap(Optional::stream)
         .toList();
   }
 
-  /** If its last update has dropped the mount of pinned data. */
+  /** Returns a warning if the last update dropped a mount of pinned data. */
   public Optional<String> leftBehind() {
     Set<String> keys =
         DataClaims.mounted(service.spec(), 1).stream()
@@ -72,7 +72,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .flatMap(data -> order(data.shown()));
   }
 
-  /** For data that the service writes, and that is pinned. */
+  /** Returns a warning if this pinned, writable data overrides the start-first order. */
   public Optional<String> order(String data) {
     boolean startsFirst =
         Stream.of(service.spec().updateOrDefault(), service.spec().rollbackOrDefault())
@@ -144,7 +144,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
     return trouble(state.tasksOf(service.id()).stream());
   }
 
-  /** The same of the tasks that have a node, for where those that wait are explained already. */
+  /** Like {@link #trouble()}, but only for tasks that have a node. */
   public Optional<String> troubleOnNodes() {
     return trouble(state.tasksOf(service.id()).stream().filter(task -> task.nodeId().isPresent()));
   }
@@ -156,7 +156,7 @@ public record DataAdvice(ClusterState state, VolumePins pins, Service service) {
         .findFirst();
   }
 
-  /** Whether its node does not start it, because its data is gone or in Compose's hands. */
+  /** Whether the node refuses to start the task because its data is gone or used by Compose. */
   public static boolean isHeldByNode(Task task) {
     return task.state().isBefore(TaskState.RUNNING)
         && task.status()

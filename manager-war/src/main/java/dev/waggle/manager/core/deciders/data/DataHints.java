@@ -19,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Notes on each new task where its slot has left data: the earlier tasks may soon be deleted. */
+/** Records on each new task where its slot's data is, since older tasks may soon be deleted. */
 public final class DataHints implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
@@ -72,7 +72,7 @@ public final class DataHints implements Decider {
         : earlier.task().dataHint().kept();
   }
 
-  /** A search has said nothing of data that had a pin then. */
+  /** Restarts the searches when a pin is removed: they skipped data that was pinned then. */
   private static void searchAgain(Draft draft) {
     boolean pinLost =
         draft.changedNodes().stream()

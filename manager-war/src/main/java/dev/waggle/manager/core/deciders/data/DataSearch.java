@@ -29,16 +29,16 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A question that the leader has for the nodes. The edge asks them, and submits the conclusion. It
- * follows from the state alone, so a new leader asks again.
+ * A search for local data on the nodes. An adapter queries them and submits the {@link
+ * #conclusion}. The search is derived from the state, so a new leader repeats it.
  *
- * @param tasks those that wait for the answer; none if it is about unused pins
+ * @param tasks the tasks that wait for the result; empty in a search for unused pins
  */
 public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) {
-  /** What a task shows until the nodes have answered. */
+  /** Prefix of a task's status text while the search runs. */
   public static final String UNDER_WAY = "asking the nodes for ";
 
-  /** For the tasks whose data has no node, and is not known to be new. */
+  /** Returns the search for tasks whose data is neither located nor known to be new. */
   public static Optional<DataSearch> ofWaiting(ClusterState state) {
     if (!state.hasUnassignedTasks()
         || state.servicesWithPolicies().stream()
@@ -83,8 +83,8 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   }
 
   /**
-   * The nodes whose disks count. One of an older version cannot answer: it holds nothing up until
-   * the swarm uses what that version lacks.
+   * Returns the nodes to search. Nodes of an older version cannot answer, so they are skipped until
+   * the swarm enables {@link Feature#LOCAL_DATA}.
    */
   public static List<Node> nodesOf(ClusterState state) {
     boolean all = Features.isEnabled(state, Feature.LOCAL_DATA);
@@ -116,7 +116,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
         List.of());
   }
 
-  /** Whether the answers to the query say anything of this data. */
+  /** Whether the query includes this data. */
   public static boolean covers(DataQuery query, LocalData data) {
     return data.path()
         .map(query.paths()::contains)
@@ -126,7 +126,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
                     && query.volumes().stream().anyMatch(data.source()::startsWith));
   }
 
-  /** Empty if it would write nothing. */
+  /** Returns the command that stores the result, or empty if it would change nothing. */
   public Optional<Command<?>> conclusion(ClusterState now, Inventory inventory) {
     Draft trial = new Draft(now);
     conclude(trial, Instant.EPOCH, inventory);
@@ -141,7 +141,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
   private void conclude(Draft draft, Instant now, Inventory inventory) {
     ClusterState state = draft.state();
     if (tasks.isEmpty()) {
-      // A pin that has changed since the question may be newer than the answer.
+      // A pin that changed after the query was sent may be newer than the answer.
       if (nodes.stream().allMatch(node -> state.nodes().get(node.id()).equals(Optional.of(node)))) {
         new UnusedPins(state).release(draft, now, query, inventory);
       }
@@ -162,7 +162,7 @@ public record DataSearch(List<Node> nodes, DataQuery query, List<TaskId> tasks) 
     }
   }
 
-  /** For a forecast, which asks nobody: the nodes that answer have nothing. */
+  /** Simulates the search for a forecast: every reachable node reports that it has no data. */
   public static Decider assumed(Predicate<NodeId> answers) {
     return (draft, context) ->
         ofWaiting(draft.state())

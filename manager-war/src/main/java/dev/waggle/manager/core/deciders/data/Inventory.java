@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * The nodes' answers to one query. Each node that was asked is in one of the maps.
  *
- * @param silent why a node gave no answer, as it follows the node's name: {@code is Down}
+ * @param silent why a node gave no answer, as a phrase such as {@code is Down}
  */
 public record Inventory(Map<NodeId, DataReport> reports, Map<NodeId, String> silent) {
   public static final Inventory NONE = new Inventory(Map.of(), Map.of());
@@ -20,7 +20,7 @@ public record Inventory(Map<NodeId, DataReport> reports, Map<NodeId, String> sil
     silent = Collections.unmodifiableMap(new TreeMap<>(silent));
   }
 
-  /** Of a node without a report, such as {@code host2 is Down}. */
+  /** Returns why the node sent no report, such as {@code host2 is Down}. */
   public String whySilent(Node node) {
     return node.displayName() + " " + silent.getOrDefault(node.id(), "does not answer");
   }

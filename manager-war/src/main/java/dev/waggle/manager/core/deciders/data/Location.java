@@ -9,19 +9,19 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Where a group's data without a pin is, by the nodes' answers. No copy is chosen by a guess. */
+/** Where the nodes found a group's unpinned data. Ambiguity is never resolved by guessing. */
 public sealed interface Location {
-  /** No node has any of it. */
+  /** No node has any of the data. */
   record Nowhere() implements Location {}
 
-  /** This part of it is on that node, and the rest is new. */
+  /** The listed data is on this node. The rest of the group is new. */
   record Found(Node node, List<LocalData> data) implements Location {}
 
   /**
-   * The answers decide nothing.
+   * The nodes' answers are inconclusive.
    *
-   * @param why with the command that decides
-   * @param mayPass whether it is only for a node that is silent
+   * @param why the reason, with the command that resolves it
+   * @param mayPass whether the only cause is a node that has not answered
    */
   record Undecided(String why, boolean mayPass) implements Location {}
 
@@ -29,7 +29,7 @@ public sealed interface Location {
     return this instanceof Undecided open ? Optional.of(open.why()) : Optional.empty();
   }
 
-  /** Pins what was found. */
+  /** Pins the data to the node where it was found. */
   default void store(Draft draft, Instant now, VolumePins pins) {
     if (this instanceof Found found) {
       pins.take(found.data(), found.node());

@@ -43,7 +43,7 @@ public final class Locator {
             .toList();
   }
 
-  /** Many tasks have the same group, which is judged once. */
+  /** Returns a locator that caches its results, because many tasks share a group. */
   public static Function<DataGroup, Location> over(
       ClusterState state, VolumePins pins, Inventory inventory) {
     Map<List<?>, Location> known = new HashMap<>();
@@ -75,7 +75,7 @@ public final class Locator {
                     false));
   }
 
-  /** The constraints choose among copies, but never hide the only one. */
+  /** Returns the nodes with a copy. Constraints narrow the list, unless they exclude all. */
   private List<NodeId> candidates(Sightings seen) {
     boolean narrows = isWithinPlacement(seen);
     return seen.filled().keySet().stream()
@@ -150,7 +150,7 @@ public final class Locator {
             sought,
             false);
       }
-      // While no node meets the constraints, the one with the data may still get its label.
+      // If no node meets the constraints, the node with the data may yet get the required label.
       if (!isWithinPlacement(seen) && !allowed.isEmpty()) {
         return undecided(
             where
@@ -160,7 +160,7 @@ public final class Locator {
       }
     }
     if (existing.isEmpty() && held.isEmpty()) {
-      // An empty directory or volume may have been prepared, with its owner or its options.
+      // The operator may have prepared an empty directory or volume with an owner or options.
       nodes.removeIf(
           node -> !allowed.contains(node.id()) || NodeStanding.losesTasks(state, node.id()));
       if (nodes.stream().map(this::dataOn).distinct().count() <= 1) {

@@ -18,14 +18,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What the nodes have said of one volume or path.
+ * The nodes' reports about one volume or path.
  *
- * @param filled the nodes that have it with content, and for each a text that is equal for those
- *     that see the same copy
- * @param empty those that have it without content
- * @param silent why nothing is known of a node, with its name
- * @param shared whether it is no node's own: all see the same storage, or it is a socket or device
- * @param isNowhere whether every node has said that it lacks it
+ * @param filled the nodes where it has content, each with an id that is equal for the same copy
+ * @param empty the nodes where it is empty
+ * @param silent for each node without a usable report, its name and the reason
+ * @param shared whether all nodes see the same storage, or it is a socket or device
+ * @param isNowhere whether every node reported it missing
  */
 public record Sightings(
     LocalData data,
@@ -37,7 +36,7 @@ public record Sightings(
   private static final String NETWORK = "network";
 
   /**
-   * @param counts the nodes that must see the same storage for it to be shared
+   * @param counts the nodes that must see the same storage for the data to count as shared
    */
   public static Sightings of(
       ClusterState state, Inventory inventory, LocalData data, Predicate<Node> counts) {
@@ -78,7 +77,7 @@ public record Sightings(
     return of(state, inventory, data, any -> true);
   }
 
-  /** A volume counts as a path in its engine's storage. */
+  /** Looks the data up in a report. A volume is treated as a path in its engine's storage. */
   public static HostPath in(DataReport report, LocalData data) {
     if (data.path().isPresent()) {
       return report.paths().stream()
@@ -96,7 +95,7 @@ public record Sightings(
     return new HostPath("", content, "", report.storage(), false);
   }
 
-  /** One of the nodes may be the server of a network file system. */
+  /** Allows one local copy among network mounts, because a node may be the file server. */
   private static boolean isShared(Collection<HostPath> seen) {
     return (seen.stream().anyMatch(one -> one.content() == Content.SPECIAL)
             && seen.stream().noneMatch(one -> one.content() == Content.FILLED))

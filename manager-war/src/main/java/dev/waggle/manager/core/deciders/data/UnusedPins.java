@@ -19,7 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** The pins that no service needs. Such a pin goes when its node says that the data is gone. */
+/** Finds pins that no service needs, and removes them once their node reports the data gone. */
 public final class UnusedPins {
   private final ClusterState state;
   private final Set<String> mounted = new HashSet<>();
@@ -45,7 +45,7 @@ public final class UnusedPins {
     return keys.stream().map(key -> NodePins.data(node, key)).toList();
   }
 
-  /** Only a running task shows that its slot has no use for an anonymous volume any more. */
+  /** Whether an anonymous volume may still be needed, because its slot has no running task. */
   private boolean isKept(String key) {
     return AnonymousVolumes.serviceOf(key)
         .flatMap(state::serviceNamed)
@@ -60,7 +60,7 @@ public final class UnusedPins {
         .isPresent();
   }
 
-  /** Removes those whose data the query has asked for in vain. */
+  /** Removes the unused automatic pins whose data the nodes reported missing. */
   public void release(Draft draft, Instant now, DataQuery query, Inventory inventory) {
     inventory
         .reports()

@@ -26,16 +26,16 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * The further networks by which ingress grows. An engine cannot widen a network under running
- * containers, so the first one keeps its subnet and all that is on it.
+ * Enlarges ingress by adding extension networks. An engine cannot resize a network that has running
+ * containers, so the first ingress network keeps its subnet and endpoints.
  */
 public final class IngressExtensions {
-  /** What a full ingress advises. */
+  /** The remedy shown when ingress has no free address. */
   public static final String ADVICE =
       "enlarge ingress, which disturbs no service: curl --unix-socket \"${DOCKER_HOST#unix://}\" -X POST http://x"
           + Paths.ENLARGE_INGRESS;
 
-  /** Each costs every node a bridge and its rules. */
+  /** Each extension costs every node a bridge and its rules. */
   static final int MOST = 16;
 
   private static final Feature FEATURE = Feature.INGRESS_EXTENSIONS;
@@ -43,16 +43,16 @@ public final class IngressExtensions {
   private IngressExtensions() {}
 
   /**
-   * What a client asks for.
+   * A request to enlarge ingress.
    *
-   * @param subnet empty for one of the swarm's address pools
+   * @param subnet empty to take a subnet from the swarm's address pools
    */
   public record Enlargement(Optional<String> subnet) {}
 
   /** The network that was added. */
   public record Extension(String id, String name) {}
 
-  /** Adds one; the allocator gives it its subnet. */
+  /** Adds an extension network. The allocator assigns its subnet. */
   public static Command<Extension> enlarge(Enlargement asked) {
     return (draft, context) -> {
       Optional<Network> first = draft.state().holdings().ingress();
@@ -62,7 +62,8 @@ public final class IngressExtensions {
                 "no ingress network is present: create one with \"docker network create --driver"
                     + " overlay --ingress ingress\""));
       }
-      // One that has found no subnet would wait for ever, and cannot be removed while in service.
+      // Drop extensions that got no subnet: they would wait forever, and users cannot remove them
+      // while ingress is in use.
       List<Network> waiting =
           draft
               .state()
@@ -87,7 +88,7 @@ public final class IngressExtensions {
     };
   }
 
-  /** Whether ingress grows by itself now. A user who has chosen its subnet chooses the next one. */
+  /** Whether ingress may grow automatically now. Never if the user chose its subnet. */
   public static boolean mayGrow(ClusterState state) {
     return state
             .holdings()
@@ -98,7 +99,7 @@ public final class IngressExtensions {
         && refusal(state).isEmpty();
   }
 
-  /** Adds one for the allocator. If that is refused, who waits is told how to ask, and why not. */
+  /** Adds an extension for the allocator. If that fails, waiting tasks show {@link #ADVICE}. */
   public static void grow(Draft draft, DecisionContext context) {
     Network first = draft.state().holdings().ingress().orElseThrow();
     if (Features.tryEnable(draft, context, FEATURE)) {
@@ -129,7 +130,7 @@ public final class IngressExtensions {
         : Optional.empty();
   }
 
-  /** With the options of the first, such as its encryption. */
+  /** Builds an extension's spec with the first ingress network's options, such as encryption. */
   private static NetworkSpec spec(ClusterState state, Network first, Optional<String> subnet) {
     Map<String, String> options = new TreeMap<>(Overlay.optionsOf(first));
     options.remove(Overlay.VNI);

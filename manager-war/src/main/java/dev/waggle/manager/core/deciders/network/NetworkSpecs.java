@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Refuses specs of networks that no node could carry. Docker takes most of these, and the tasks on
- * such a network then wait without a word.
+ * Rejects network specs that no node could set up. Docker accepts most of them, and their tasks
+ * then stay pending without an error.
  */
 public final class NetworkSpecs {
 
@@ -125,9 +125,7 @@ public final class NetworkSpecs {
     }
   }
 
-  /**
-   * The addresses that no other network can have. Of a host's driver only the first subnet counts.
-   */
+  /** Returns the range that the network reserves; for a local driver, only its first subnet. */
   static Optional<Subnet> claimed(NetworkSpec spec) {
     return hasHostDriver(spec)
         ? pools(spec.ipamOptions()).stream()
@@ -141,7 +139,7 @@ public final class NetworkSpecs {
     return OverlayPools.of(ipam).span();
   }
 
-  /** Whether an older manager would hand out its addresses wrongly. */
+  /** Whether the spec has address pools that an older manager would allocate wrongly. */
   static boolean needsPools(NetworkSpec spec) {
     OverlayPools pools = OverlayPools.of(spec.ipamOptions());
     return hasHostDriver(spec)

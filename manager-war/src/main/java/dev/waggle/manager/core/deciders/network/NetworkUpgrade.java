@@ -18,8 +18,8 @@ public final class NetworkUpgrade {
   private NetworkUpgrade() {}
 
   /**
-   * Takes the next step, if one is due. The format follows the network in a later round, since a
-   * transaction may be cut between the two.
+   * Takes the next step, if one is due. The format is raised in a later round than the one that
+   * creates the network, since a transaction may be split between the two.
    *
    * @param knowsNetworks whether a node is known to run a version with networks
    */

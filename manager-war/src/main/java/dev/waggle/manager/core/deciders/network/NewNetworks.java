@@ -48,7 +48,7 @@ public final class NewNetworks {
     return Verdict.accepted(id);
   }
 
-  /** A network of the same round is not allocated yet, so what its spec asks for counts. */
+  /** Checks for overlap. A network created in this round is unallocated, so its spec is used. */
   private static Optional<Rejection> subnetTaken(List<Network> others, NetworkSpec spec) {
     Optional<Subnet> asked = NetworkSpecs.claimed(spec);
     String span =

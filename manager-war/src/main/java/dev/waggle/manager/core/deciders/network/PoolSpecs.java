@@ -25,7 +25,7 @@ final class PoolSpecs {
   private static final int MOST = 16;
   private static final int SHORTEST_IPV6 = 32;
 
-  /** Enough beside any usual IPv4 subnet that the swarm may choose. */
+  /** An IPv6 prefix length with enough addresses for any usual automatic IPv4 subnet. */
   private static final int ROOMY_IPV6 = 112;
 
   private PoolSpecs() {}
@@ -72,7 +72,7 @@ final class PoolSpecs {
     require(lack.isEmpty(), lack.orElse(""));
   }
 
-  /** Who has addresses of the IPv6 subnet that a new overlay network asks for. */
+  /** Describes the network or node that already uses addresses in the spec's IPv6 subnet. */
   static Optional<String> ipv6Holder(ClusterState state, NetworkSpec spec) {
     return ipv6Subnets(spec.ipamOptions())
         .flatMap(

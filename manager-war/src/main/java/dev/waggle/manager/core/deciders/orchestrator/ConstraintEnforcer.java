@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /**
  * Evicts tasks whose node no longer meets their placement constraints or has become too small for
  * them; the orchestrator then replaces them. When a node has become too small the oldest tasks
- * stay. A node that has not reported its resources evicts nobody for them.
+ * stay. Resources are not checked on a node that has not reported them.
  */
 public final class ConstraintEnforcer implements Decider {
   private static final String WHY = "assigned node no longer meets constraints";
@@ -63,7 +63,7 @@ public final class ConstraintEnforcer implements Decider {
     for (NodeId id : nodes) {
       draft.state().nodes().get(id).ifPresent(node -> enforceRunOptions(draft, context, node));
     }
-    // The scheduler never binds more than fits, so only a change of the node can make it too small.
+    // The scheduler never overcommits, so only a change of the node can make it too small.
     for (NodeId id : nodes) {
       activeNode(draft.state(), id).ifPresent(node -> enforce(draft, context, node));
     }
@@ -72,7 +72,7 @@ public final class ConstraintEnforcer implements Decider {
         .forEach(id -> enforceConstraints(draft, context, DirtyPlaces.tasks(draft, id)));
   }
 
-  /** Whether any of its specs could evict a task. After an election all tasks are checked. */
+  /** Whether a spec of the service could cause an eviction. Saves work after an election. */
   private static boolean asksOfNodes(ClusterState state, ServiceId id) {
     return state
             .services()
@@ -91,7 +91,7 @@ public final class ConstraintEnforcer implements Decider {
         || !spec.reservations().equals(Resources.NONE);
   }
 
-  /** Consent is about what the container has: neither a pause nor an update lets the task stay. */
+  /** Stops tasks with run options that the node forbids, even during a pause or an update. */
   private static void enforceRunOptions(Draft draft, DecisionContext context, Node node) {
     ClusterState state = draft.state();
     for (Task task : state.tasksOn(node.id())) {
@@ -99,7 +99,7 @@ public final class ConstraintEnforcer implements Decider {
         state
             .specOf(task)
             .flatMap(spec -> RunFilter.refusal(node, spec.policiesOrNone()))
-            // On its own node a rejected task would count as a failed attempt.
+            // For a global service, a rejected task would count as a failed attempt on this node.
             .map(
                 why ->
                     isOnNodes(state, task)
@@ -136,7 +136,7 @@ public final class ConstraintEnforcer implements Decider {
     }
   }
 
-  /** A changed service changes nothing about what its nodes have left. */
+  /** Checks only constraints, because changing a service does not change a node's resources. */
   private static void enforceConstraints(
       Draft draft, DecisionContext context, List<Task> ofService) {
     ClusterState state = draft.state();
@@ -155,7 +155,7 @@ public final class ConstraintEnforcer implements Decider {
         && !task.desiredState().isAfter(TaskState.COMPLETE);
   }
 
-  /** What does not belong on a node any more in a global service, its orchestrator stops itself. */
+  /** Always true for global services: their orchestrator stops misplaced tasks itself. */
   private static boolean meetsConstraints(ClusterState state, Node node, Task task) {
     return isOnNodes(state, task) || meetsConstraintsInForce(state, node, task);
   }
@@ -171,9 +171,10 @@ public final class ConstraintEnforcer implements Decider {
   }
 
   /**
-   * The service's current spec; the task's own of what an update has left in its place because what
-   * should follow it failed. An update replaces tasks in its own order, so meanwhile the task's own
-   * will do, too. And the previous one: the task may have stayed when its constraint was dropped.
+   * Returns the specs of which the task's node must satisfy at least one. Normally that is the
+   * current spec, or the task's own if a failed update left it in place. An update replaces tasks
+   * in its own order, so during one both count. So does the previous spec, which may have dropped a
+   * constraint without replacing the task.
    */
   private static Stream<TaskSpec> specsInForce(ClusterState state, Task task) {
     Service service = task.serviceId().flatMap(state.services()::get).orElse(null);
@@ -194,7 +195,7 @@ public final class ConstraintEnforcer implements Decider {
     return task.bookkeeping().specVersion() == service.bookkeeping().specVersion();
   }
 
-  /** Also when the updater has yet to begin, and when it was paused on its way. */
+  /** Whether an update is pending, in progress or paused. */
   private static boolean isUpdating(Service service) {
     return service.bookkeeping().updateRun().isPresent()
         || service

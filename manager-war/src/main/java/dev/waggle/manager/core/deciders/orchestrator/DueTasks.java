@@ -19,17 +19,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds and replaces the tasks of numbered slots that are wanted and cannot go on: those that ended
- * and those whose node loses its tasks. Checks slots and nodes that changed.
+ * Replaces the tasks in numbered slots that should run but cannot, because they ended or must leave
+ * their node. Checks only slots and nodes that changed.
  */
 final class DueTasks {
   private final Replacement replacement;
   private final Predicate<Service> concerned;
 
   /**
-   * Of some services.
-   *
-   * @param concerned which services the orchestrator answers for
+   * @param concerned selects the services that the orchestrator is responsible for
    */
   DueTasks(Replacement replacement, Predicate<Service> concerned) {
     this.replacement = replacement;

@@ -14,25 +14,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The nodes on which a global service belongs. Only its constraints and what operators say of a
- * node count here; whether the node has room is the scheduler's to find, while the task waits.
+ * The nodes on which a global service should run, by constraints, run options and availability.
+ * Resources are checked later by the scheduler, while the task is pending.
  */
 final class EligibleNodes {
   private final ClusterState state;
   private final List<Constraint> constraints;
   private final Optional<RunOptions> run;
 
-  /** What a node is to the service. */
   enum Eligibility {
-    /** Has a task. */
+    /** The node should have a task. */
     OPEN,
-    /** Keeps the task that it has and gets no other: the node is paused. */
+    /** The node is paused: it keeps its task, but gets no new one. */
     CLOSED,
-    /** The same until the service changes: the paused node does not meet the constraints. */
+    /** The node is paused and fails the constraints. Its task stays until the service changes. */
     MISFIT,
-    /** Has none: the node is drained or Down, or does not meet the constraints. */
+    /** The node must have no task: it is drained, Down, or fails the constraints. */
     UNFIT,
-    /** Was removed. */
+    /** The node was removed. */
     GONE
   }
 

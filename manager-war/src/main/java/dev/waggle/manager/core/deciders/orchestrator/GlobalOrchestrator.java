@@ -24,9 +24,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
- * Which tasks global services and global jobs should have: one on every node that meets the
- * constraints and is neither drained nor Down, in a job one that completes in each iteration. A
- * paused node keeps the task that it has and gets no other. Checks services and nodes that changed.
+ * Keeps one task of each global service on every node that meets the constraints and is neither
+ * drained nor Down. A global job gets one completion per node and iteration. A paused node keeps
+ * its task, but gets no new one. Checks only services and nodes that changed.
  */
 public final class GlobalOrchestrator implements Decider {
   private final RestartRule rule = new RestartRule();

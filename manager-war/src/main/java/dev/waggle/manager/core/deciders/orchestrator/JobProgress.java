@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How far the present run of a job is, by the orchestrators' own rules.
+ * The progress of a job's current run, by the orchestrators' own rules.
  *
  * @param isOver no task is under way, and none will follow
  * @param failed the last task of a slot that has failed for good
@@ -55,7 +55,7 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
             .findFirst());
   }
 
-  /** Whether fewer tasks have completed than the job asks for; a global one asks for one. */
+  /** Whether fewer tasks completed than the job requires. A global job requires at least one. */
   public boolean isShort(Service job) {
     return completed < (Place.isOnNodes(job) ? 1 : job.spec().modeOrDefault().wantedTasks());
   }
@@ -70,7 +70,7 @@ public record JobProgress(boolean isOver, long completed, Optional<Task> failed)
         .toList();
   }
 
-  /** A job with a schedule gets tasks only while a run is open, on the nodes of that run. */
+  /** A cron job gets tasks only during a run, and only on the nodes of that run. */
   static boolean mayGetTask(Service service, Place place) {
     return !service.isRunClosed()
         && service

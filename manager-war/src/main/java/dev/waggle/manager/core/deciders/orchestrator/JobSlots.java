@@ -13,19 +13,13 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /**
- * The slots of one run of a replicated job, numbered from 0: what is done, what is under way, and
- * what has failed so often that the run will not try again.
+ * The state of the slots in one run of a replicated job. Slots are numbered from 0.
  *
- * @param underWay slots with a wanted task that has not completed, also if it is to be restarted
- * @param settled slots that completed or failed for good
+ * @param underWay slots with an active task that has not completed, or will be restarted
+ * @param settled slots that completed, or failed with no attempts left
  */
 record JobSlots(Set<Long> underWay, Set<Long> settled) {
 
-  /**
-   * Of the run that the service is in.
-   *
-   * @param ofThisRun its tasks
-   */
   static JobSlots of(
       ClusterState state, Collection<Task> ofThisRun, RestartRule rule, long nowMillis) {
     JobSlots slots = new JobSlots(new TreeSet<>(), new TreeSet<>());
@@ -44,7 +38,7 @@ record JobSlots(Set<Long> underWay, Set<Long> settled) {
     }
   }
 
-  /** The slots to begin now, lowest first: as many as may run at a time and are left to do. */
+  /** Returns the slots to start now, lowest first, within the job's concurrency and total. */
   List<Long> next(ServiceMode.ReplicatedJob job) {
     long total = job.totalCompletionsOrDefault();
     long left = total - settled.size() - underWay.size();

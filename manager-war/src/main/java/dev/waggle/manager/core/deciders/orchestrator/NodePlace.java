@@ -13,8 +13,8 @@ import java.util.Optional;
 /**
  * The tasks of a global service on one node.
  *
- * @param all also those of earlier runs of a job
- * @param attempts those of this run, oldest first
+ * @param all all tasks, including those of earlier runs of a job
+ * @param attempts the tasks of the current run, oldest first
  */
 record NodePlace(List<Task> all, List<Task> attempts) {
 
@@ -24,7 +24,7 @@ record NodePlace(List<Task> all, List<Task> attempts) {
     return new NodePlace(List.copyOf(there), SlotView.oldestFirst(ofThisRun));
   }
 
-  /** The same tasks as they are now. */
+  /** Reloads the tasks from the given state. */
   NodePlace asIn(ClusterState state) {
     return new NodePlace(asIn(state, all), asIn(state, attempts));
   }
@@ -46,7 +46,7 @@ record NodePlace(List<Task> all, List<Task> attempts) {
     return attempts.isEmpty() ? Optional.empty() : Optional.of(attempts.get(attempts.size() - 1));
   }
 
-  /** The tasks that stand for the place; none if it is to be filled. */
+  /** Returns the tasks that occupy the node; empty if it needs a new task. */
   List<Task> present(ClusterState state, Service service, RestartRule rule, long nowMillis) {
     List<Task> reached = attempts.stream().filter(DesiredState::isReached).toList();
     if (!reached.isEmpty()) {
@@ -58,7 +58,7 @@ record NodePlace(List<Task> all, List<Task> attempts) {
         : wanted;
   }
 
-  /** The newest task ended and may not be restarted: so it stays until the spec changes. */
+  /** Whether the ended task must not be restarted. It then stays until the spec changes. */
   private boolean isHeld(
       ClusterState state, Service service, Task newest, RestartRule rule, long nowMillis) {
     return newest.desiredState() != TaskState.REMOVE
@@ -66,7 +66,7 @@ record NodePlace(List<Task> all, List<Task> attempts) {
         && !rule.mayRestart(state, newest, history(), nowMillis);
   }
 
-  /** A rollback refills a place whatever the policy says, but once: what it has made may end. */
+  /** Whether a rollback must replace the ended task. It does so once, whatever the policy. */
   static boolean isOwedRollback(Service service, Task newest) {
     boolean isRollingBack = service.isRollingBack();
     long begun =
@@ -79,8 +79,8 @@ record NodePlace(List<Task> all, List<Task> attempts) {
   }
 
   /**
-   * The attempts that count as such: those since the node last had to give up its task for reasons
-   * that were not the task's, such as a drain.
+   * Returns the attempts that count for the restart policy: those since a task was last stopped for
+   * an outside reason, such as a drain.
    */
   List<Task> history() {
     int from = 0;

@@ -20,13 +20,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Replaces tasks that ended or whose node loses its tasks: the old one is desired to stop and, if
- * the policy allows it, a new one in the same slot is prepared and let start later.
+ * Replaces tasks that ended or must leave their node. The old task is shut down. If the restart
+ * policy allows it, a new task is prepared in the same slot and started later.
  */
 final class Replacement {
   /**
-   * So many tasks one service gets in one round; the next round goes on, so that a great many of
-   * them keep nobody waiting.
+   * The most new tasks for one service in one round. Later rounds create the rest, so that a large
+   * service does not delay other work.
    */
   static final int MOST_AT_ONCE = 2_000;
 
@@ -38,7 +38,7 @@ final class Replacement {
     this.factory = factory;
   }
 
-  /** Whether the task is wanted and cannot go on where it is. */
+  /** Whether the task should run, but has ended or must leave its node. */
   boolean isDue(ClusterState state, Task task, long nowMillis) {
     return DesiredState.isWanted(task)
         && !DesiredState.isReached(task)
@@ -48,10 +48,10 @@ final class Replacement {
   }
 
   /**
-   * Replaces one task. Where an update has put a newer one beside it, that one is its successor.
+   * Replaces one task. Creates none if an update has already added a newer task to the slot.
    *
-   * @param slot the tasks of its place, itself among them
-   * @param history those of them that count as attempts
+   * @param slot all tasks of the slot, including {@code old}
+   * @param history the tasks that count as attempts for the restart policy
    */
   void replace(
       Draft draft,
@@ -74,7 +74,7 @@ final class Replacement {
 
     Task created =
         factory.after(old, factory.create(draft, context, service, place, TaskState.READY));
-    // Another spec may be the cure, so it begins without failures.
+    // A new spec may fix the crash, so it resets the failure count.
     Optional<Failures> failures =
         CrashLoop.after(
                 draft.state(),
@@ -95,9 +95,7 @@ final class Replacement {
     draft.put(condition.applyTo(created.withBookkeeping(handed)));
   }
 
-  /**
-   * Takes back a task that could not start. That is no attempt, so the restart policy has no say.
-   */
+  /** Replaces a task that could not start. The restart policy does not apply or count it. */
   void withdraw(Draft draft, DecisionContext context, Service service, Task old) {
     draft.put(Stamps.desired(old, TaskState.REMOVE, context));
     List<Task> slot = draft.state().tasksIn(service.id(), old.slot());
@@ -111,7 +109,7 @@ final class Replacement {
     }
   }
 
-  /** Puts a task into a place that has no wanted one. */
+  /** Creates a task for a slot or node that has no active task. */
   void fill(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
     if (JobProgress.mayGetTask(service, place)) {
@@ -120,10 +118,10 @@ final class Replacement {
   }
 
   /**
-   * A task of the current spec for a place, not added to the draft. It waits while an earlier task
-   * of the place that is to stop may still run.
+   * Creates a task from the current spec, without adding it to the draft. The task waits while a
+   * stopping task of the same slot or node may still run.
    *
-   * @param earlier the tasks that the place still has
+   * @param earlier the existing tasks of that slot or node
    */
   Task newcomer(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> earlier) {
@@ -137,7 +135,7 @@ final class Replacement {
     return waits ? condition.applyTo(created) : created;
   }
 
-  /** A task that was given up before it could show anything leaves that to its successor. */
+  /** Passes an open monitor period on to the replacement, unless the task ended by itself. */
   private static Optional<Trial> inherited(Task old) {
     return old.state().isTerminal() && !RestartRule.wasEvicted(old)
         ? Optional.empty()

@@ -21,10 +21,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which tasks a replicated job should have: in each run so many that complete, so many of them at a
- * time. Each change of the job begins a new run; tasks of an earlier one are stopped and removed,
- * those that have ended stay as history. A slot whose attempts are used up has failed for good; the
- * run goes on with the others and ends incomplete.
+ * Creates the tasks of replicated jobs, up to {@code TotalCompletions} per run and {@code
+ * MaxConcurrent} at a time. Each change of a job starts a new run. Unfinished tasks of earlier runs
+ * are removed; ended ones stay as history. If a slot uses up its attempts, the run continues with
+ * the other slots and ends incomplete.
  */
 public final class ReplicatedJobOrchestrator implements Decider {
   private final RestartRule rule = new RestartRule();
@@ -49,7 +49,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
     }
   }
 
-  /** Stops what earlier runs have left, and what tries again what has been done meanwhile. */
+  /** Stops the tasks of earlier runs, and retries in slots that have completed meanwhile. */
   private static void callOff(Draft draft, DecisionContext context, Service service) {
     if (!(service.spec().modeOrDefault() instanceof ServiceMode.ReplicatedJob)) {
       return;
@@ -72,7 +72,7 @@ public final class ReplicatedJobOrchestrator implements Decider {
         .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
   }
 
-  /** What has ended is history, of which no more is to be expected. */
+  /** Removes an unfinished task of an earlier run. An ended one stays, but is not restarted. */
   static void callOffBygone(Draft draft, DecisionContext context, Task task) {
     if (!task.state().isTerminal()) {
       draft.put(Stamps.desired(task, TaskState.REMOVE, context));

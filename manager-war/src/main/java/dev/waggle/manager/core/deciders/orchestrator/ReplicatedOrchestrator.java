@@ -21,13 +21,12 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Which tasks a replicated service should have. Tasks first: those that ended or must leave their
- * node are replaced. Then services: missing slots are filled, surplus ones given up, and the tasks
- * of services that are gone, whatever their mode, are removed. Looks only at what changed since the
- * last round.
+ * Reconciles replicated services. First it replaces tasks that ended or must leave their node. Then
+ * it fills missing slots, removes surplus ones, and removes the tasks of deleted services of any
+ * mode. Checks only what changed since the last round.
  */
 public final class ReplicatedOrchestrator implements Decider {
-  /** While reports queue up, new tasks must cause fewer of them than a round takes. */
+  /** New tasks per round while status reports are backlogged, so that the backlog shrinks. */
   static final int FEW_AT_ONCE = 50;
 
   private final RestartRule rule = new RestartRule();
@@ -47,7 +46,7 @@ public final class ReplicatedOrchestrator implements Decider {
     }
   }
 
-  /** Spares reading the history of the slots that were scaled away. */
+  /** A shortcut that avoids reading the old tasks of slots that were scaled away. */
   private static boolean isStillFull(Draft draft, Service service) {
     ServiceTasks slots = draft.state().slotsOf(service.id());
     return !draft.isWhollyDirty(service.id())
@@ -81,7 +80,7 @@ public final class ReplicatedOrchestrator implements Decider {
 
   private static List<Long> surplus(ClusterState state, ServiceSlots slots, Service service) {
     SortedMap<Long, List<Task>> present = slots.present();
-    // Scaling up fills the lowest slots, so those with data of their own must stay the lowest.
+    // Scaling up fills the lowest slots. So if slots have their own data, remove the highest.
     boolean ownData =
         service.policies().pinned()
             || (service.policies().volumes().isPresent()

@@ -12,15 +12,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Which slots of a service stay when it is scaled down. Slots that do not run, or are between two
- * tasks, go first, then the n-th copies on the nodes that have most of them, then high numbers.
+ * Chooses the slots to remove when scaling down. Slots that are not running or are between two
+ * tasks go first, then those on the nodes with the most replicas, then the highest numbers.
  */
 final class ScaleDownOrder {
   private static final int LAST = Integer.MAX_VALUE;
 
   private ScaleDownOrder() {}
 
-  /** The slot numbers, those that stay longest first. */
+  /** Returns the slot numbers, ordered so that scaling down removes from the end. */
   static List<Long> of(SortedMap<Long, List<Task>> slots) {
     List<Map.Entry<Long, List<Task>>> runningFirst =
         slots.entrySet().stream()
@@ -36,7 +36,7 @@ final class ScaleDownOrder {
     return ranked.stream().sorted(Comparator.comparing(Ranked::copy)).map(Ranked::slot).toList();
   }
 
-  /** Which copy on its node a slot is; unsettled slots come last. */
+  /** A slot and its rank on its node. Slots without exactly one assigned task rank last. */
   private record Ranked(long slot, int copy) {}
 
   private static boolean isRunning(List<Task> slot) {

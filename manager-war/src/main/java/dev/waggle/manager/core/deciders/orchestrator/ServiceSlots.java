@@ -20,14 +20,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The slots of a replicated service: present ones, each with the tasks that stand for it, and dead
- * ones. A slot whose newest task ended and may not be restarted stays present until the spec
- * changes; one that was scaled away (desired REMOVE) is dead, whatever its policy.
+ * The slots of a replicated service. A <em>present</em> slot counts as a replica; a <em>dead</em>
+ * one has only old tasks. A slot whose task ended and may not restart stays present until the spec
+ * changes. A slot that was scaled away is dead, whatever the restart policy.
  *
- * @param held the present slots without a wanted task, each with its newest one
+ * @param held the present slots without an active task, each with its newest task
  */
 record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held) {
-  /** Reads only the tasks of slots that have no wanted one. */
+  /** Reads only the slots that have no active task. */
   static ServiceSlots of(ClusterState state, Service service, RestartRule rule, long nowMillis) {
     Map<Long, Task> held = new HashMap<>();
     for (long number : state.slotsOf(service.id()).vacantSlots()) {
@@ -44,7 +44,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held)
     return state.slotsOf(service).occupiedSlots() + held.size();
   }
 
-  /** The tasks that stand for each present slot; never none. Reads all tasks of the service. */
+  /** Returns each present slot's current tasks, at least one. Reads all tasks of the service. */
   SortedMap<Long, List<Task>> present() {
     SortedMap<Long, List<Task>> present = new TreeMap<>();
     SlotView.slotsOf(state.tasksOf(service).stream().filter(DesiredState::isWanted).toList())
@@ -68,7 +68,7 @@ record ServiceSlots(ClusterState state, ServiceId service, Map<Long, Task> held)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** The tasks that stand for a present slot: the others in it are its history. */
+  /** Returns the current tasks of a present slot, without its task history. */
   List<Task> standingFor(long slot) {
     Task newest = held.get(slot);
     return newest == null

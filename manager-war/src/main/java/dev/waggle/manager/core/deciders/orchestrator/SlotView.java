@@ -37,7 +37,7 @@ record SlotView(long number, List<Task> attempts) {
     return slots;
   }
 
-  /** The attempts that are wanted: nobody has told them to stop. */
+  /** Returns the tasks that are still desired to run. */
   List<Task> wanted() {
     return attempts.stream().filter(DesiredState::isWanted).toList();
   }

@@ -39,7 +39,8 @@ public final class SpecEquivalence {
   private SpecEquivalence() {}
 
   public static boolean sameButForPlacement(TaskSpec one, TaskSpec other) {
-    // An update asks this of every task in every round: the usual changes are told without copies.
+    // An update calls this for every task in every round, so detect the usual changes without
+    // copying the specs.
     return one.forceUpdateOrZero() == other.forceUpdateOrZero()
         && one.containerOrEmpty().image().equals(other.containerOrEmpty().image())
         && (one.equals(other) || canonical(one).equals(canonical(other)));
@@ -57,7 +58,7 @@ public final class SpecEquivalence {
         .withPorts(sorted(endpoint.ports(), PORTS));
   }
 
-  /** Without its placement. */
+  /** Returns the spec in canonical form, without its placement. */
   public static TaskSpec canonical(TaskSpec task) {
     TaskSpec filled = SpecDefaults.task(task).withPlacement(Placement.ANYWHERE);
     return filled.withContainerSpec(filled.containerSpec().map(SpecEquivalence::canonical));
@@ -77,12 +78,12 @@ public final class SpecEquivalence {
         .withPrivileges(Optional.of(canonical(container.privileges().orElse(NO_PRIVILEGES))));
   }
 
-  /** Docker's swarm drops both: the consistency means nothing on Linux. */
+  /** Drops the consistency and unknown fields, as Docker Swarm does. Linux ignores the former. */
   private static Mount canonical(Mount mount) {
     return mount.withConsistency(Optional.empty()).withExtra(Extra.NONE);
   }
 
-  /** A newer docker command sends {@code NoNewPrivileges: false} where an older one is silent. */
+  /** Newer Docker CLIs send {@code NoNewPrivileges: false}, which older ones omit. */
   private static Privileges canonical(Privileges privileges) {
     return new Privileges(
         privileges.credentialSpec(),
@@ -102,7 +103,7 @@ public final class SpecEquivalence {
     return file.flatMap(FileTarget::name).orElse("");
   }
 
-  /** Stable, since the order of two entries with one name decides which of them counts. */
+  /** Sorts stably, because the order of two entries with the same name decides which wins. */
   private static <T> Optional<List<T>> sorted(Optional<List<T>> list, Comparator<T> order) {
     return list.map(all -> all.stream().sorted(order).toList());
   }

@@ -34,7 +34,7 @@ public final class StrandedTasks implements Decider {
   private final Replacement replacement = new Replacement(new RestartRule(), new TaskFactory());
   private final Predicate<NodeId> takesTasks;
 
-  /** Checked in every round: room may come on any other node. */
+  /** Nodes with a broken network. Checked every round, since any other node may gain capacity. */
   private final SortedSet<NodeId> suspects = new TreeSet<>();
 
   public StrandedTasks(Predicate<NodeId> takesTasks) {
@@ -52,7 +52,7 @@ public final class StrandedTasks implements Decider {
                 .get(id)
                 .filter(node -> !Impairment.of(node).broken().isEmpty())
                 .isEmpty());
-    // What a silent node has said last may be out of date.
+    // Skip nodes that do not respond: their last report may be stale.
     List<Task> stranded =
         suspects.stream()
             .filter(takesTasks)
@@ -77,11 +77,11 @@ public final class StrandedTasks implements Decider {
     }
   }
 
-  /** Only this error says that no container runs: one may well await its health check. */
+  /** Requires the task's network error. Otherwise it may be running, awaiting a health check. */
   private static boolean isStranded(ClusterState state, Task task) {
     Impairment node =
         task.nodeId().flatMap(state.nodes()::get).map(Impairment::of).orElse(Impairment.NONE);
-    // A job that is about to start might complete before it is told, and would then run twice.
+    // A starting job might complete before the shutdown reaches it, and would then run twice.
     boolean waits =
         task.state() == TaskState.PREPARING
             || (task.state() == TaskState.STARTING
@@ -105,7 +105,7 @@ public final class StrandedTasks implements Decider {
         .anyMatch(Optional::isEmpty);
   }
 
-  /** The new task of a move has a time limit of its own, and the old one serves meanwhile. */
+  /** Excludes the new task of a move: it has its own timeout, and the old task still serves. */
   private static boolean isDue(Service service, Task task) {
     return !Place.isOnNodes(service)
         && task.desiredState() == DesiredState.of(service)
@@ -114,9 +114,7 @@ public final class StrandedTasks implements Decider {
         && task.openMove().isEmpty();
   }
 
-  /**
-   * Also data that is not pinned yet: the network may heal, and the task write, before it is told.
-   */
+  /** Includes unpinned data: the network may recover and the task write before it is stopped. */
   private static boolean hasData(ClusterState state, VolumePins pins, Service service, Task task) {
     return !pins.ties(task).isEmpty()
         || !new TaskData(state, task).claimed().isEmpty()

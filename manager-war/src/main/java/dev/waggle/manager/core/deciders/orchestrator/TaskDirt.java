@@ -19,14 +19,14 @@ import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 
-/** Whether a task no longer is what its service's spec asks for, so that it must be replaced. */
+/** Detects dirty tasks: those that no longer match their service's spec and must be replaced. */
 public final class TaskDirt {
   private TaskDirt() {}
 
   /**
-   * Whether the task was made from another spec than the service has now. It is not if only the
-   * number of replicas, other labels than its run options, the way of updating or the spelling
-   * ({@link SpecEquivalence}) differ, or a placement that suits the node that the task is on.
+   * Whether the task's spec differs from the service's current one. Ignores the replica count,
+   * labels other than run options, the update config, notation ({@link SpecEquivalence}), and a
+   * changed placement that the task's node still satisfies.
    */
   public static boolean isDirty(ClusterState state, Service service, Task task) {
     return task.bookkeeping().specVersion() != service.bookkeeping().specVersion()
@@ -34,8 +34,8 @@ public final class TaskDirt {
   }
 
   /**
-   * Whether the task is what the service's spec asks for, but perhaps for where it may be. One that
-   * is not is what an update has left because its successor failed.
+   * Whether the task matches the service's spec, ignoring placement. After an update, a task
+   * differs only if its replacement failed.
    */
   static boolean isSameButForPlacement(ClusterState state, Service service, Task task) {
     return task.bookkeeping().specVersion() == service.bookkeeping().specVersion()
@@ -89,7 +89,7 @@ public final class TaskDirt {
         || !sameTemplate(state, task, made.get().taskTemplate(), wanted.taskTemplate());
   }
 
-  /** Credentials only matter for pulling the image, which a prepared task has behind it. */
+  /** Registry credentials matter only until the task has pulled its image. */
   private static boolean sameCredentials(Task task, RetainedSpec made, RetainedSpec wanted) {
     boolean pulled =
         !task.state().isBefore(TaskState.READY) && !task.state().isAfter(TaskState.RUNNING);
@@ -103,7 +103,7 @@ public final class TaskDirt {
         && (made.placementOrDefault().equals(placement) || mayStay(state, task, placement));
   }
 
-  /** One that still waits for its node, or was evicted, is judged by the placement that it has. */
+  /** Whether the task may stay under a new placement. Pending and evicted tasks never may. */
   private static boolean mayStay(ClusterState state, Task task, Placement placement) {
     return !task.state().isBefore(TaskState.ASSIGNED)
         && !RestartRule.wasEvicted(task)

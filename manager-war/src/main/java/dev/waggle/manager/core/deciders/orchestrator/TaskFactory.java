@@ -27,9 +27,8 @@ import java.util.Optional;
 public final class TaskFactory {
 
   /**
-   * A new task in the place with a fresh id, ready for the allocator; one of a job is of its
-   * present iteration. It gets its addresses in the same round, so it begins as PENDING. Not added
-   * to the draft; the spec that it refers to is.
+   * Creates a task; for a job, in its current iteration. It starts as PENDING because the allocator
+   * runs in the same round. Adds the task's spec to the draft, but not the task.
    */
   Task create(
       Draft draft, DecisionContext context, Service stored, Place place, TaskState desired) {
@@ -72,7 +71,7 @@ public final class TaskFactory {
         next.bookkeeping().withMove(Optional.of(new TaskMove(old.id(), drain, true))));
   }
 
-  /** The service as tasks are made of it: with the previous spec while a new one is held. */
+  /** Returns the service to create tasks from: with its previous spec while an update is held. */
   public static Service inForce(Service service) {
     return service.previousSpecServes() ? lastLetGo(service) : service;
   }
@@ -93,7 +92,7 @@ public final class TaskFactory {
             policy -> policy.withPolicies(Labels.policies(previous)).withHold(Optional.empty()));
   }
 
-  /** Attempts of a slot are told apart by age, also when two rounds fall into one millisecond. */
+  /** Makes the new task younger than the old, even in the same millisecond: age orders a slot. */
   Task after(Task old, Task created) {
     Task.Bookkeeping b = created.bookkeeping();
     long createdAt = Math.max(b.createdAtMillis(), old.bookkeeping().createdAtMillis() + 1);
@@ -122,7 +121,7 @@ public final class TaskFactory {
         Version.NONE);
   }
 
-  /** Networks once belonged to the service; where the task says none, they still do. */
+  /** Falls back on the deprecated service-level networks if the task template has none. */
   private static TaskSpec templateOf(ServiceSpec spec) {
     TaskSpec template = spec.taskTemplateOrEmpty();
     return template.networksOrEmpty().isEmpty()

@@ -15,10 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The places through which a rolling update goes, each with the tasks that stand for it: the slots
- * of a replicated service, the nodes of a global one. Jobs have none, since a changed job runs
- * anew. A paused node, or one on which the service has no business, is left out: what is there is
- * the orchestrator's.
+ * The places that a rolling update visits, each with its current tasks: the slots of a replicated
+ * service, or the nodes of a global one. Jobs have none, since a changed job runs again. Paused and
+ * ineligible nodes are left to the orchestrator.
  */
 public final class UpdatableSlots {
   private static final RestartRule RULE = new RestartRule();
@@ -64,10 +63,10 @@ public final class UpdatableSlots {
   }
 
   /**
-   * A task of the current spec for the place, not added to the draft. It waits while a task of the
-   * place that is to stop may still run.
+   * Creates a task from the current spec, without adding it to the draft. The task waits while a
+   * stopping task of the same slot or node may still run.
    *
-   * @param attempts the tasks that the place has, as they were at some time of this round
+   * @param attempts the existing tasks of that slot or node; they are reloaded from the draft
    */
   public static Task newcomer(
       Draft draft, DecisionContext context, Service service, Place place, List<Task> attempts) {

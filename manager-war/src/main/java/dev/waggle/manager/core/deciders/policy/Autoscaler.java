@@ -24,11 +24,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sets the replicas of services by their use. A step writes nothing else of the spec: no previous
- * spec, and no run of the updater.
+ * Scales services by their resource usage. A step changes only the replica count: it stores no
+ * previous spec and starts no rolling update.
  */
 public final class Autoscaler implements Decider {
-  /** By then the figures show what a step has done. */
+  /** Cooldown after a scaling step, until the usage samples show its effect. */
   private static final long REST_MILLIS = 60_000;
 
   private static final long WARN_MILLIS = 600_000;
@@ -72,7 +72,8 @@ public final class Autoscaler implements Decider {
               .filter(known -> known.goesOn(policy, now) && (!paused || draft.changes(service)))
               .orElseGet(() -> new NeedWatch(policy, now));
       watches.put(service.id(), watch);
-      // The history would give a step in a client's round to that client.
+      // Do not scale in a round with a client's change: the history would attribute the step to
+      // that client.
       if (!paused && !draft.changes(service)) {
         scale(draft, service, policy, watch, context);
       }
@@ -85,7 +86,7 @@ public final class Autoscaler implements Decider {
     return nextMillis;
   }
 
-  /** Why the service takes no step now. */
+  /** Returns why autoscaling of the service is suspended, if it is. */
   public static Optional<String> pause(ClusterState state, Service service) {
     if (service.spec().replicas() == 0) {
       return Optional.of("it is scaled to 0");
@@ -99,7 +100,7 @@ public final class Autoscaler implements Decider {
         .or(() -> service.bookkeeping().updateRun().map(any -> "it is being updated"));
   }
 
-  /** An update stays paused for ever, also if its last task came up at the second attempt. */
+  /** Whether a paused update left outdated tasks. It stays paused even if all tasks recovered. */
   public static boolean isHalfUpdated(ClusterState state, Service service) {
     return UpdateFailure.hasPaused(service)
         && state.tasksOf(service.id()).stream()
@@ -107,7 +108,7 @@ public final class Autoscaler implements Decider {
                 task -> DesiredState.isWanted(task) && TaskDirt.isDirty(state, service, task));
   }
 
-  /** Else the update would wait for their nodes, and the autoscaler for the update. */
+  /** Removes unschedulable replicas in an update, or updater and autoscaler would deadlock. */
   private static void giveUpRoomless(Draft draft, Service service, DecisionContext context) {
     if (service.bookkeeping().updateRun().isEmpty()
         || service.hold().isPresent()

@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Begins and ends the runs of jobs with a schedule. It is the one decider that compares the wall
- * clock. The entry that begins or skips a run stores its instant, so no leader begins it again.
+ * Starts and ends the runs of cron jobs. It is the only decider that compares the wall clock. The
+ * log entry that starts or skips a run stores its scheduled time, so no leader repeats it.
  */
 public final class CronClock implements Decider {
-  /** The wall clock may be set at any time. */
+  /** The longest wait between checks, because the wall clock may jump at any time. */
   private static final Duration POLL = Duration.ofMinutes(1);
 
   private static final Duration MOST_SKEW = Duration.ofHours(1);
@@ -39,7 +39,7 @@ public final class CronClock implements Decider {
   private long nextMillis = Long.MAX_VALUE;
 
   /**
-   * @param ticks whether runs begin; a forecast would never end
+   * @param ticks whether to start runs; false in a forecast, which would otherwise never end
    */
   public CronClock(boolean ticks) {
     this.ticks = ticks;
@@ -81,7 +81,7 @@ public final class CronClock implements Decider {
     CronState.Run run = job.cron().flatMap(CronState::run).orElse(null);
     JobProgress progress = JobProgress.of(state, job, context.clusterMillis());
     if (run == null || !progress.isOver()) {
-      // A replaced secret takes the status away.
+      // Restore the status if replacing a secret has cleared it.
       return job.updateStatus().isPresent() ? job : CronRuns.shown(job, context);
     }
     return CronRuns.ended(
@@ -113,7 +113,7 @@ public final class CronClock implements Decider {
     return due(state, withoutStuckRun(state, job, context), context);
   }
 
-  /** A node that cannot take its task must not cost the other nodes all later runs. */
+  /** Fails a global run with only pending tasks left, so one node cannot block later runs. */
   private static Service withoutStuckRun(ClusterState state, Service job, DecisionContext context) {
     List<Task> left =
         state.tasksOf(job.id()).stream()
@@ -137,7 +137,7 @@ public final class CronClock implements Decider {
         : job;
   }
 
-  /** Of the instants that have come only the newest runs, unless it is too late. */
+  /** Handles the overdue scheduled times. Only the newest runs, unless it is too late. */
   private static Service due(ClusterState state, Service job, DecisionContext context) {
     CronState cron = job.cron().orElseThrow();
     Schedule schedule = CronRuns.schedule(job);
@@ -161,7 +161,7 @@ public final class CronClock implements Decider {
     return CronRuns.shown(CronRuns.with(job, cron), context);
   }
 
-  /** One row counts all instants before the end. */
+  /** Records all scheduled times before {@code end} as missed, in a single entry. */
   private static CronState missed(CronState cron, Schedule schedule, Instant end, Instant now) {
     List<Instant> missed =
         schedule.after(cron.countedTo()).takeWhile(end::isAfter).limit(MOST_COUNTED).toList();

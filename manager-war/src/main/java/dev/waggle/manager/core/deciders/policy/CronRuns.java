@@ -18,12 +18,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** What becomes of a job with a schedule when a client writes it, and when a run begins or ends. */
+/** The state transitions of a cron job: on a client's write, and when a run starts or ends. */
 public final class CronRuns {
   private CronRuns() {}
 
   /**
-   * A write begins no run and stops none. A run from before the schedule goes on.
+   * Updates the cron state after a client's write. Unless forced, it neither starts nor stops a
+   * run, even one that began before the job had a schedule.
    *
    * @param forced whether the client asks for a run now
    */
@@ -62,7 +63,7 @@ public final class CronRuns {
         due, forced, Place.isOnNodes(job) ? JobProgress.openNodes(state, job) : List.of(), false);
   }
 
-  /** The swarm of the backup may have begun any run up to now, and ended the open one. */
+  /** Skips all runs up to now after a restore: the original swarm may have executed them. */
   public static void restored(Draft draft, DecisionContext context) {
     for (Service job : draft.state().servicesWithPolicies()) {
       job.cron()
@@ -87,7 +88,7 @@ public final class CronRuns {
     return cron.withCountedTo(instant).withNext(schedule.after(instant).findFirst());
   }
 
-  /** In its next run, which replaces one that is under way. */
+  /** Starts the job's next run, replacing any run in progress. */
   static Service begun(
       ClusterState state, Service job, Instant due, boolean forced, DecisionContext context) {
     CronState cron = closed(job, CronState.Result.REPLACED, "the next run began", context);
@@ -125,7 +126,10 @@ public final class CronRuns {
         .orElse(cron);
   }
 
-  /** No deploy waits for a job that shows {@code completed}. Who has forced a run waits for it. */
+  /**
+   * Sets the status {@code completed}, so deploys do not wait. A forced run has no status, so its
+   * client does wait.
+   */
   static Service shown(Service job, DecisionContext context) {
     return isAwaited(job)
         ? job.withoutUpdateStatus()
@@ -136,7 +140,7 @@ public final class CronRuns {
     return job.cron().flatMap(CronState::run).filter(CronState.Run::awaited).isPresent();
   }
 
-  /** The next run, and the present or last one. */
+  /** Describes the next run, and the current or last one. */
   static String summary(Service job) {
     CronState cron = job.cron().orElseThrow();
     Schedule schedule = schedule(job);

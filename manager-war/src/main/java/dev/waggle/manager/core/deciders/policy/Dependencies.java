@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Whether the services that another depends on are ready.
+ * Checks whether the dependencies of services are ready.
  *
- * @param takesTasks after a power cut the state says "running" until a task's node is back
- * @param known many services may wait for the same one
+ * @param takesTasks whether a node is live; after a power cut its tasks still appear to run
+ * @param known caches results by name, since many services may share a dependency
  */
 public record Dependencies(
     ClusterState state,
@@ -41,7 +41,7 @@ public record Dependencies(
   }
 
   /**
-   * @param failed whether it stays so until a person acts
+   * @param failed whether the dependency stays unready until an operator acts
    */
   public record Unready(String name, String why, boolean failed) {
     public String text() {
@@ -49,7 +49,7 @@ public record Dependencies(
     }
   }
 
-  /** What a held spec or run waits for, a failure first. */
+  /** Returns the dependency that a held spec or run waits for, preferring a failed one. */
   public Optional<Unready> ofHeld(Service service) {
     List<String> unwritten = service.hold().map(Hold::unwritten).orElse(List.of());
     return service.policies().dependsOn().stream()
@@ -62,7 +62,7 @@ public record Dependencies(
         .max(Comparator.comparing(Unready::failed));
   }
 
-  /** Its old tasks run again, but the held spec was written for its new ones. */
+  /** Fails a dependency that was rolled back: the held spec was written for its new version. */
   private Optional<Unready> wentBack(String name, Service held) {
     long since = held.hold().map(Hold::writtenAtMillis).orElse(Long.MAX_VALUE);
     return state
@@ -79,7 +79,7 @@ public record Dependencies(
         .map(other -> new Unready(name, "its update was rolled back", true));
   }
 
-  /** Its success or failure may be that of the last deploy. */
+  /** Treats a dependency as pending during a deploy: its state may be from the previous one. */
   private Optional<Unready> whileDeployed(String name) {
     return of(name)
         .filter(unready -> !unready.failed())
@@ -108,7 +108,7 @@ public record Dependencies(
     return why.map(text -> new Unready(name, failure.orElse(text), failure.isPresent()));
   }
 
-  /** A deploy resets the status of a job with a schedule, and does not run it. */
+  /** Reads a cron job's failure from its runs. A deploy resets its status without running it. */
   private static Optional<String> failedRun(Service job) {
     return job.cron()
         .filter(cron -> cron.run().isEmpty())
@@ -142,7 +142,7 @@ public record Dependencies(
     if (wanted.isEmpty()
         && state.tasksOf(service.id()).stream()
             .anyMatch(task -> UpdateRetry.isDone(state, task) && counts.test(task))) {
-      return Optional.empty(); // it was to run once
+      return Optional.empty(); // a one-shot service that has completed
     }
     if (wanted.stream().noneMatch(this::runs)) {
       return Optional.of(
@@ -159,7 +159,7 @@ public record Dependencies(
         && task.nodeId().filter(takesTasks).isPresent();
   }
 
-  /** What a later task waits for, for a while: a service that is on its way, and never a job. */
+  /** Returns the dependency that a task created after the hold briefly waits for; never a job. */
   Optional<Unready> ofLater(Service service) {
     return service.policies().dependsOn().stream()
         .flatMap(name -> state.serviceNamed(name).stream())

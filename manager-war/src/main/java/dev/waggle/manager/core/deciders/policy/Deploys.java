@@ -8,13 +8,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * When a deploy is taken to be over. {@code stack deploy} writes its services in a random order,
- * and does not say when it ends. Only the leader knows this, so a new one waits once more.
+ * Estimates when a deploy is over. {@code docker stack deploy} writes services in random order and
+ * does not signal its end. The write times are kept in memory, so a new leader waits again.
  */
 final class Deploys {
   private static final long QUIET_MILLIS = 10_000;
 
-  /** A script may write to a stack without end. */
+  /** Caps the wait, because a script may write to a stack continuously. */
   private static final long LONGEST_MILLIS = 300_000;
 
   private final Map<String, Long> lastWriteMillis = new HashMap<>();

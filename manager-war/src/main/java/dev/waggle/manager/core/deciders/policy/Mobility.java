@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whether the rebalancer may move tasks of a replicated service, and where not to. */
+/** Decides whether the rebalancer may move a service's tasks, and which nodes it must avoid. */
 public record Mobility(ClusterState state, Service service) {
   private static final long REST_MILLIS = Duration.ofMinutes(30).toMillis();
   private static final long PAUSE_MILLIS = 10_000;
@@ -52,13 +52,13 @@ public record Mobility(ClusterState state, Service service) {
     return service.policies().rebalance().orElseGet(() -> isOn(state));
   }
 
-  /** Why its tasks never move, even with the setting. */
+  /** Returns why the service's tasks never move, even with rebalancing enabled. */
   public Optional<String> forbidden() {
     Policies policies = service.policies();
     if (isPinned()) {
       return Optional.of("its volumes are pinned");
     }
-    // A label that an older version has stored may forbid, too.
+    // Read the raw label: "never" applies even if an older version stored it.
     if (Label.REBALANCE.is(service.spec().labelsOrEmpty(), "never")) {
       return Optional.of("its label " + Label.REBALANCE.key() + " says never");
     }
@@ -70,7 +70,7 @@ public record Mobility(ClusterState state, Service service) {
     return policies.rebalance().isPresent() ? Optional.empty() : risk(service);
   }
 
-  /** By its own label, or because it follows another's pin. */
+  /** Whether the service is pinned by its own label, or mounts another service's pinned data. */
   boolean isPinned() {
     return service.policies().pinned()
         || (VolumePins.follows(service)
@@ -84,7 +84,7 @@ public record Mobility(ClusterState state, Service service) {
                                 .isPresent()));
   }
 
-  /** A label can consent only to the loss of what the spec shows. */
+  /** Whether the image added a volume. The label accepts data loss only for the spec's mounts. */
   private boolean hasImageVolume(Task task) {
     return task.anonymousVolumes().size()
         > service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
@@ -92,7 +92,7 @@ public record Mobility(ClusterState state, Service service) {
             .count();
   }
 
-  /** Why a move could harm it: data stays behind, or two tasks of a slot must not overlap. */
+  /** Returns why a move is risky: data stays behind, or two tasks of a slot must not overlap. */
   public static Optional<String> risk(Service service) {
     ServiceSpec spec = service.spec();
     TaskSpec task = spec.taskTemplateOrEmpty();
@@ -125,7 +125,7 @@ public record Mobility(ClusterState state, Service service) {
     return Optional.of("it has one replica and updates stop-first").filter(any -> alone);
   }
 
-  /** Why its tasks do not move until the state changes. */
+  /** Returns why the service's tasks cannot move at the moment. */
   public Optional<String> busy() {
     if (service.bookkeeping().updateRun().isPresent() || UpdateFailure.hasPaused(service)) {
       return Optional.of("its update is under way or paused");
@@ -155,7 +155,7 @@ public record Mobility(ClusterState state, Service service) {
     return service.endedMoves().stream().anyMatch(move -> nowMillis - move.atMillis() < pause);
   }
 
-  /** Nodes on which a move has failed lately, or a slot twice: the scheduler may have left them. */
+  /** Returns the nodes to avoid: a move failed there recently, or one slot failed there twice. */
   public Set<NodeId> resting(long nowMillis) {
     Set<NodeId> nodes = new HashSet<>();
     service.endedMoves().stream()

@@ -21,14 +21,14 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Ends the moves that are under way, and begins those of a drain. It decides before the
- * orchestrators: they would restart a new task that has failed, and stop an old one at once.
+ * Completes or cancels task moves, and starts the moves of a drain. It runs before the
+ * orchestrators, which would restart a failed new task and stop the old task at once.
  */
 public final class MoveSupervisor implements Decider {
-  /** The new task of a rebalancing move must run by then. */
+  /** The time within which the new task of a rebalancing move must be running. */
   public static final Duration START_LIMIT = Duration.ofMinutes(10);
 
-  /** A drained node keeps a task no longer. */
+  /** The longest time that a task stays on a drained node while its replacement starts. */
   public static final Duration DRAIN_LIMIT = Duration.ofMinutes(2);
 
   private final RestartRule rule = new RestartRule();
@@ -90,7 +90,7 @@ public final class MoveSupervisor implements Decider {
     }
   }
 
-  /** A drain is an order: if the new task does not come, the old one stops all the same. */
+  /** Advances a drain's move. The old task stops even if the new one fails or times out. */
   private void drain(Draft draft, DecisionContext context, OpenMove move) {
     boolean outdated =
         TaskDirt.isDirty(draft.state(), TaskFactory.inForce(move.service()), move.next());

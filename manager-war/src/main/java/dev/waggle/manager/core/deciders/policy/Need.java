@@ -14,15 +14,15 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
 /**
- * How many replicas the use of a service asks for. What is not known speaks against a step in
- * either direction.
+ * The range of replicas that a service's usage requires. Missing samples widen the range, which
+ * discourages scaling in either direction.
  *
- * @param least the use in tasks at their target, if those without figures are idle
- * @param most the same if they are fully used
- * @param figures in words
+ * @param least the replicas needed if the tasks without samples are idle
+ * @param most the replicas needed if those tasks are fully loaded
+ * @param figures the measured usage, as text for users
  */
 public record Need(double least, double most, String figures) {
-  /** Starting is expensive, and says nothing about the load. */
+  /** Samples from this warm-up period are ignored: start-up cost says nothing about the load. */
   private static final long WARM_MILLIS = 30_000;
 
   public static Need of(ClusterState state, Service service, Autoscale policy, Figures known) {
@@ -67,8 +67,8 @@ public record Need(double least, double most, String figures) {
     if (used.getCount() == 0) {
       return new Need(0, Double.POSITIVE_INFINITY, "no task that has run for 30 s has figures");
     }
-    // A task without a node counts as the others do. Else a full swarm would never get its room
-    // back.
+    // A pending task counts with the average usage. Otherwise the service would never scale down in
+    // a full swarm.
     long unplaced = tasks.stream().filter(Need::isUnplaced).count();
     long unknown = Math.max(service.spec().replicas(), tasks.size()) - used.getCount() - unplaced;
     double full =

@@ -5,18 +5,18 @@ import dev.waggle.model.policy.Autoscale;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The needs of one service that this leader has seen without a break. */
+/** A sliding window of the replicas that a service needed, observed by this leader. */
 final class NeedWatch {
   private record Seen(long atMillis, long replicas) {}
 
   private final Autoscale policy;
 
-  /** The oldest is the highest, so there are no more of them than replicas. */
+  /** The window's maxima, strictly descending, so their number is bounded by the replicas. */
   private final Deque<Seen> highs = new ArrayDeque<>();
 
   private long withinMaxMillis;
 
-  /** Before now, anything may have been needed. */
+  /** Starts at the policy's maximum, because the earlier need is unknown. */
   NeedWatch(Autoscale policy, long nowMillis) {
     this.policy = policy;
     this.withinMaxMillis = nowMillis;
@@ -39,7 +39,7 @@ final class NeedWatch {
     }
   }
 
-  /** Of the last {@code down-after}. */
+  /** Returns the highest need within the last {@code down-after} period. */
   long highest() {
     return highs.getFirst().replicas();
   }

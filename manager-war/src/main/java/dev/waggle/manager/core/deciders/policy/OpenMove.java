@@ -18,11 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A move of which both tasks are wanted. */
+/** A move of a task to another node, while both the old and the new task are desired to run. */
 public record OpenMove(ClusterState state, Service service, Task old, Task next) {
   private static final int KEPT = 10;
 
-  /** Empty if the slot or its service was removed, or an update has taken it. */
+  /** Returns the new task's move; empty if its slot was removed or taken over by an update. */
   static Optional<OpenMove> of(ClusterState state, Task next) {
     return next.bookkeeping()
         .move()
@@ -72,21 +72,21 @@ public record OpenMove(ClusterState state, Service service, Task old, Task next)
     return next.status().err().filter(any -> next.state().isBefore(TaskState.ASSIGNED));
   }
 
-  /** The new task is the slot's from now on. */
+  /** Completes the move: shuts the old task down and keeps the new one. */
   void finish(Draft draft, DecisionContext context) {
     draft.put(Stamps.desired(old, TaskState.SHUTDOWN, context));
     draft.put(closed(next));
     note(draft, context, "moved " + route(), false);
   }
 
-  /** The new task is removed, so it is no attempt of the slot. */
+  /** Cancels the move. The new task is removed, so it does not count as a restart attempt. */
   void callOff(Draft draft, DecisionContext context, String why, boolean targetIsToBlame) {
     draft.put(Stamps.desired(closed(next), TaskState.REMOVE, context));
     draft.markDirty(old);
     note(draft, context, "called off the move of " + route() + ": " + why, targetIsToBlame);
   }
 
-  /** {@code web.3 from host1 to host2}. */
+  /** Returns a text such as {@code web.3 from host1 to host2}. */
   public String route() {
     return route(state, service, old, next.nodeId());
   }

@@ -33,13 +33,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Whether the swarm can follow the policies of a spec that a client sends. */
+/** Checks whether the swarm can apply the policy labels in a client's spec. */
 public final class PolicyAdmission {
   private PolicyAdmission() {}
 
   /**
-   * The service, prepared to take the spec. Labels that an older version has stored stay without
-   * effect as long as they would be refused, so that their service can still be changed.
+   * Checks the spec's policies, and enables policies on the service. If an older version stored
+   * labels that would be refused, they stay inactive, so that the service can still be changed.
    */
   public static Verdict<Service> admit(
       Draft draft, DecisionContext context, Service service, ServiceSpec spec) {
@@ -66,18 +66,18 @@ public final class PolicyAdmission {
     return isStoredSo ? Verdict.accepted(service) : Verdict.refused(refusal.get());
   }
 
-  /** Whether an older version has stored its labels, so that they have no effect. */
+  /** Whether the service's policy labels are inactive because an older version stored them. */
   public static boolean isDormant(Service service) {
     return service.policies().isEmpty() && !Labels.policies(service.spec()).isEmpty();
   }
 
-  /** Whether a write of the spec that it has would give such labels their effect. */
+  /** Whether writing the unchanged spec would activate the service's inactive policy labels. */
   public static boolean awaitsWrite(ClusterState state, Service service) {
     return isDormant(service)
         && conflict(state, service, service.spec(), Labels.policies(service.spec())).isEmpty();
   }
 
-  /** Why the policies of that spec contradict the rest of the swarm. */
+  /** Returns a rejection if the policies cause a dependency cycle or conflicting pins. */
   public static Optional<Rejection> conflict(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
     return circle(state, service, wanted)
@@ -110,7 +110,7 @@ public final class PolicyAdmission {
     return Optional.empty();
   }
 
-  /** Nobody can tell which copy of a volume has the data, or which of two nodes to take. */
+  /** Refuses to pin data that is spread over several nodes: the right copy is unknown. */
   private static Optional<LabelFault> scattered(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
     if (state.taskCountOf(service.id()) == 0) {
@@ -144,7 +144,7 @@ public final class PolicyAdmission {
     return Optional.empty();
   }
 
-  /** Where the service has last run with a volume of this task. */
+  /** Returns the node on which the service last ran with one of these volumes. */
   private static Optional<Node> lastRanOn(ClusterState state, Task task, List<LocalData> mounted) {
     return state.tasksOf(task.serviceId().orElseThrow()).stream()
         .filter(VolumePinner::hasStarted)

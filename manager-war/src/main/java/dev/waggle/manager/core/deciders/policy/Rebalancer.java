@@ -24,18 +24,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Begins the moves that spread services better, within budgets. It remembers only since when nodes
- * are steady and what is left to check, so a new leader is merely later.
+ * Starts task moves that spread services more evenly, within rate limits. Only the nodes' steady
+ * times and the unchecked services are kept in memory, so a leader change merely delays moves.
  */
 public final class Rebalancer implements Decider {
-  /** So long a target must have been ready and active, and a task must have run. */
+  /** How long a target node must be ready and active, and a task must run, before a move. */
   public static final long STEADY_MILLIS = 60_000;
 
   public static final int MOST_MOVES = 4;
 
   private static final long PERIOD_MILLIS = 10_000;
 
-  /** Services times nodes that one check compares: the leader's thread must not stall. */
+  /** Limit on services times nodes in one check, so that the leader's thread does not stall. */
   static final int MOST_PAIRS = 50_000;
 
   private final Predicate<NodeId> takesTasks;
@@ -81,7 +81,7 @@ public final class Rebalancer implements Decider {
                 service -> service.spec().isReplicated() && new Mobility(state, service).isAsked());
   }
 
-  /** Returns whether a node has come. */
+  /** Tracks since when each node is available. Returns whether a node became available. */
   private boolean observe(ClusterState state, long nowMillis) {
     Set<NodeId> open =
         state.nodes().stream()
@@ -121,14 +121,15 @@ public final class Rebalancer implements Decider {
           && balance
               .of(TaskFactory.retainedSpec(mobility.service()), any -> true, any -> true)
               .isPresent()) {
-        unchecked.add(id); // time alone may allow it
+        unchecked.add(id); // a move may become possible just by waiting
         balance =
             move(draft, context, mobility, balance)
                 ? new Balance(draft.state(), takesTasks)
                 : balance;
       }
     }
-    // A check reads all tasks. One crash loop must not have a large, even swarm read every period.
+    // A check reads all tasks. Check a large, balanced swarm less often, or one crash loop would
+    // trigger a check in every period.
     boolean even = unchecked.isEmpty() && context.clusterMillis() >= activeUntilMillis;
     dueMillis =
         context.clusterMillis()

@@ -17,8 +17,8 @@ import dev.waggle.model.spec.service.TaskSpec;
 import java.util.Optional;
 
 /**
- * The secrets with {@link Label#REGISTRY}. One that an older version has stored has no effect until
- * the swarm has {@link Feature#POLICIES}: else pulls would depend on who leads.
+ * Registry credentials in secrets with {@link Label#REGISTRY}. They are inactive until the swarm
+ * has {@link Feature#POLICIES}, or pulls would depend on the leader's version.
  */
 public final class RegistrySecrets {
   private RegistrySecrets() {}
@@ -27,7 +27,7 @@ public final class RegistrySecrets {
     return state.hasRegistrySecrets() && Features.isEnabled(state, Feature.POLICIES);
   }
 
-  /** The one with the longest prefix of the task's image. */
+  /** Returns the registry secret with the longest prefix that matches the task's image. */
   public static Optional<Secret> of(ClusterState state, TaskSpec task) {
     return areInUse(state)
         ? RegistryPrefix.covering(task.containerOrEmpty().imageOrEmpty()).stream()
@@ -36,7 +36,7 @@ public final class RegistrySecrets {
         : Optional.empty();
   }
 
-  /** Why the secret cannot be stored so. Enables the feature, so call it right before the write. */
+  /** Checks a secret's registry label. Enables the feature, so call it right before the write. */
   public static Optional<Rejection> admit(
       Draft draft, DecisionContext context, Optional<PayloadSpec> stored, PayloadSpec next) {
     Optional<String> prefix = Labels.registry(next);
@@ -46,7 +46,7 @@ public final class RegistrySecrets {
     return rival(draft.state(), next)
         .map(SpecFaults::rejection)
         .or(() -> Features.require(draft, context, Feature.POLICIES))
-        // What an older version has stored can still be deployed again.
+        // An unchanged label passes, so a secret from an older version can be redeployed.
         .filter(any -> !prefix.equals(stored.flatMap(Labels::registry)));
   }
 

@@ -16,7 +16,7 @@ import java.util.List;
 public final class RoomlessSlots {
   private RoomlessSlots() {}
 
-  /** The tasks of each. */
+  /** Returns the tasks of each such slot. */
   public static List<List<Task>> of(ClusterState state, Service service) {
     Autoscale policy = service.policies().autoscale().orElse(null);
     if (policy == null) {

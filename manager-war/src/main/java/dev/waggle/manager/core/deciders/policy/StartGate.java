@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Keeps tasks from the scheduler while their dependencies are not ready. Those of a held spec or
- * run wait without a limit. Later ones wait for a minute at most, so one outage cannot become two.
+ * Keeps tasks from the scheduler until their dependencies are ready. Tasks of a held spec or run
+ * wait indefinitely. Tasks created later wait a minute at most, so that outages do not cascade.
  */
 public final class StartGate implements Decider {
   private static final long LATER_MILLIS = 60_000;
@@ -81,7 +81,7 @@ public final class StartGate implements Decider {
     }
   }
 
-  /** An update and a move have their own pace. */
+  /** Returns when the task stops waiting. Tasks of an update or a move never wait. */
   private static long limit(Task task) {
     Task.Bookkeeping kept = task.bookkeeping();
     return kept.trial().isPresent() || kept.move().isPresent()

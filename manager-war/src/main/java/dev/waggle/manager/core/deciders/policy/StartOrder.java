@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Lets a held spec or run go when its dependencies are ready, and says what it waits for. */
+/** Releases a held spec or run once its dependencies are ready, and reports the wait. */
 public final class StartOrder implements Decider {
   private final Predicate<NodeId> takesTasks;
   private final Deploys deploys = new Deploys();
@@ -59,7 +59,7 @@ public final class StartOrder implements Decider {
     return nextMillis;
   }
 
-  /** Without a status the docker command would wait for ever for a job that has failed. */
+  /** Marks failed jobs as paused. Otherwise the Docker CLI would wait for them forever. */
   private static void showFailedJobs(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     List<Service> jobs =
@@ -121,7 +121,7 @@ public final class StartOrder implements Decider {
     Optional<Dependencies.Unready> unready = dependencies.ofHeld(service);
     if (service.cron().isPresent() && !CronRuns.isAwaited(service)) {
       draft.put(
-          unready.isEmpty() ? Holds.released(service) : service); // its status is the schedule's
+          unready.isEmpty() ? Holds.released(service) : service); // the status shows the schedule
     } else if (unready.isEmpty()) {
       draft.put(Holds.released(service).withoutUpdateStatus());
     } else if (unready.get().failed()) {

@@ -8,11 +8,11 @@ import dev.waggle.model.object.service.UpdateStatus;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The docker command ends its wait at an {@code UpdateStatus}, so policies speak through it. */
+/** Reports a policy's state in {@code UpdateStatus}, which the Docker CLI polls while it waits. */
 final class Statuses {
   private Statuses() {}
 
-  /** Saying the same again is no change. */
+  /** Sets the update status, unless the service already has this state and message. */
   static Service saying(
       Service service, UpdateState state, String message, DecisionContext context) {
     if (service

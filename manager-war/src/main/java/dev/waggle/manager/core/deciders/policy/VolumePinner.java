@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Labels the node on which a task may have written to pinned data for the first time. */
+/** Pins data by labelling the first node on which a task may have written it. */
 public final class VolumePinner implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
@@ -55,8 +55,8 @@ public final class VolumePinner implements Decider {
   }
 
   /**
-   * People remove a service and its volume to start afresh. Its pin goes with the next check of
-   * unused pins, and a new service that comes sooner must fare the same.
+   * Lets a new service recreate the data of an unused pin. Users remove a service and its volume to
+   * start afresh, and may redeploy before the next check removes the pin.
    */
   private static void reopen(Draft draft, DecisionContext context) {
     Set<String> keys =
@@ -85,7 +85,7 @@ public final class VolumePinner implements Decider {
     }
   }
 
-  /** A pin may come after a replacement was bound to another node. That one must never start. */
+  /** Removes prepared replacements whose data was pinned to another node after scheduling. */
   private static void recall(Draft draft, DecisionContext context) {
     ClusterState state = draft.state();
     VolumePins pins = VolumePins.of(state);
@@ -99,7 +99,7 @@ public final class VolumePinner implements Decider {
     }
   }
 
-  /** The label has just come, and no task may be running: the newest that ran has the data. */
+  /** Whether the task ran before this round pinned its service, so its node may have the data. */
   private static boolean ranBeforeLabel(Draft draft, Task task) {
     return hasStarted(task)
         && new TaskData(draft.state(), task).policies().pinned()

@@ -16,16 +16,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Deletes finished tasks when the heap is nearly full, as a history limit of 1 would. No request
- * creates them, so none could be refused for them.
+ * Deletes finished tasks when the heap is nearly full, as a history limit of 1 would. They
+ * accumulate without any request, so refusing requests cannot bound them.
  */
 public final class HistoryTrimmer implements Decider {
-  /** A round takes heap, too. */
+  /** Limits the deletions in one round, because the round itself needs heap. */
   static final int BATCH = 1_000;
 
   private final long threshold;
 
-  /** The last tenth stays free of finished tasks, so that they never block a request. */
+  /** Trims above 90 % of the object limit, so that finished tasks never block a request. */
   public HistoryTrimmer(long maxObjects) {
     this.threshold = maxObjects - maxObjects / 10;
   }
@@ -55,8 +55,8 @@ public final class HistoryTrimmer implements Decider {
   }
 
   /**
-   * The last task that ran with local data tells where that is, and its anonymous volumes go with
-   * it.
+   * Returns the slot's deletable tasks. Keeps the last that ran with local data: it records where
+   * the data is, and deleting it would delete its anonymous volumes.
    */
   private static Stream<Task> dispensable(ClusterState state, List<Task> slot, long nowMillis) {
     List<Task> surplus = TaskReaper.surplus(state, slot, 1, nowMillis);
@@ -77,8 +77,8 @@ public final class HistoryTrimmer implements Decider {
   }
 
   /**
-   * Reading all tasks is too slow for each round, and a slot that replaces a task makes room by
-   * itself. The others give way when the swarm grows, and after a full batch.
+   * Whether to scan all tasks, which is too slow for every round. Trimming the changed slots is
+   * enough, unless the swarm has grown or the last batch was full.
    */
   private static boolean looksEverywhere(Draft draft) {
     return draft.state().objectsWanted() > draft.base().objectsWanted()

@@ -37,8 +37,8 @@ public final class PayloadReaper implements Decider {
     if (unused.isEmpty()) {
       return;
     }
-    // The specs of tasks have no index. So all are read only for an object that may have lost its
-    // last user in this round, and that no task of the changed services keeps.
+    // Task specs are not indexed by payload. Scan all of them only for an object that may have lost
+    // its last user in this round, and that no task of the changed services uses.
     Set<String> touched = new TreeSet<>();
     specsOfDirty(draft, draft.base())
         .forEach(spec -> touched.addAll(PayloadIds.of(spec.taskTemplate())));

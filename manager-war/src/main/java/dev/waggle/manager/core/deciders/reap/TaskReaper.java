@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Deletes what nobody needs any more: tasks desired REMOVE that have stopped or never started, the
- * oldest ended tasks of a slot beyond the history limit, and kept specs without tasks. The newest
- * task of a slot always stays, and what completed in a job's last run, since they say whether the
- * slot is done; what a rolling update has made stays until that is over.
+ * Deletes tasks with desired state REMOVE that have stopped or never started, a slot's oldest ended
+ * tasks beyond the history limit, and retained specs without tasks. It keeps a slot's newest task
+ * and the completed tasks of a job's last run, which show whether the slot is done. It also keeps
+ * the tasks of a rolling update until the update ends.
  */
 public final class TaskReaper implements Decider {
   private static final Comparator<Task> OLDEST_FIRST =
@@ -35,7 +35,7 @@ public final class TaskReaper implements Decider {
 
   @Override
   public void decide(Draft draft, DecisionContext context) {
-    // Nobody waits any more for an evicted task on a node that is removed or given up.
+    // Recheck evicted tasks on lost nodes: the wait for them ends with removal or orphaning.
     draft.changedNodes().stream()
         .filter(node -> NodeStanding.isLost(draft.state(), node))
         .flatMap(node -> draft.state().tasksOn(node).stream())
@@ -102,12 +102,12 @@ public final class TaskReaper implements Decider {
         .toList();
   }
 
-  /** What has completed says that the slot of its run is done, whatever was tried after it. */
+  /** Whether the task completed the slot's latest run, regardless of later attempts. */
   private static boolean settles(Task task, Task newest) {
     return DesiredState.isReached(task) && task.jobIteration().equals(newest.jobIteration());
   }
 
-  /** What an update under way has made says how many slots have failed. */
+  /** Whether the update in progress created the task, and needs it to count failed slots. */
   private static boolean isCountedBy(Optional<UpdateRun> run, Task task) {
     return run.isPresent()
         && task.bookkeeping()
@@ -116,7 +116,7 @@ public final class TaskReaper implements Decider {
             .isPresent();
   }
 
-  /** Tasks to keep in a slot: all those that the restart rule counts, negative for all. */
+  /** Returns how many tasks a slot keeps: enough to count restarts, or negative for all. */
   private static long limit(ClusterState state, Task newest, long history) {
     long attempts = RestartRule.maxAttempts(state, newest);
 
@@ -137,7 +137,7 @@ public final class TaskReaper implements Decider {
         .toList();
   }
 
-  /** A stack's rollout counts the failures of each slot. */
+  /** Whether the task's stack is rolling out, and so counts the failures of each slot. */
   public static boolean isInRollout(ClusterState state, Task task) {
     return task.serviceId()
         .flatMap(state.services()::get)

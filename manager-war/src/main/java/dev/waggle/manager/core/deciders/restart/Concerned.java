@@ -4,11 +4,11 @@ import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.ServiceId;
 import java.util.SortedSet;
 
-/** What a round has to check. */
+/** Finds the services that a round has to check. */
 public final class Concerned {
   private Concerned() {}
 
-  /** Services that changed, and those with tasks on nodes of which not only tasks changed. */
+  /** Returns the changed services, and those with tasks on a node whose own record changed. */
   public static SortedSet<ServiceId> services(Draft draft) {
     SortedSet<ServiceId> concerned = draft.dirtyServices();
     draft.changedNodes().stream()

@@ -21,15 +21,15 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
- * The one rule for a slot that keeps failing: from its second failure in a row until a task has run
- * for a while. The leader writes that end, so that no reader needs a clock, and followers, streams
- * and the history learn of it as of any other change.
+ * Detects crash loops. A slot is in one from its second consecutive failure until a task has run
+ * for a while. The leader writes the recovery to the log, so readers need no clock, and followers,
+ * event streams and the history see it like any other change.
  */
 public final class CrashLoop implements Decider {
   /** With a longer restart delay, a task that exits with 0 is periodic work and no crash loop. */
   public static final Duration PERIODIC = Duration.ofSeconds(30);
 
-  /** Stands for the error of a task that has completed and should have run on. */
+  /** The error shown for a task that exited successfully but should have kept running. */
   public static final String EXITED = "it exited with 0";
 
   private static final int LONGEST_ERROR = 300;
@@ -37,7 +37,8 @@ public final class CrashLoop implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {
     List<Task> looping = draft.concernsDeciders() ? draft.state().loopingTasks() : List.of();
-    // An older leader would never end a loop. The check walks all nodes, so only news cause it.
+    // An older leader would never end a loop, so end loops at once while manager versions are
+    // mixed. That check reads all nodes, so it runs only after a relevant change.
     boolean mixed =
         !looping.isEmpty()
             && (!draft.changedNodes().isEmpty()
@@ -59,7 +60,7 @@ public final class CrashLoop implements Decider {
 
   /** The failures of the task's slot, if it keeps failing. */
   public static Optional<Failures> of(ClusterState state, Task task) {
-    // A manager that was downgraded may lead at once. Then any later entry ends the loop.
+    // Check the time too: a downgraded leader would not write the recovery.
     return task.bookkeeping()
         .failures()
         .filter(Failures::isLoop)
@@ -81,16 +82,16 @@ public final class CrashLoop implements Decider {
   }
 
   /**
-   * What {@code old} hands to a successor of the same spec.
+   * Returns the failure record that {@code old} passes to a replacement with the same spec.
    *
-   * @param shown its error without values: none could be found after the cut, or without its spec
+   * @param shown its redacted error; redacting is impossible after truncation or without the spec
    */
   public static Optional<Failures> after(
       ClusterState state, Task old, Supplier<String> shown, Instant now) {
     Optional<Failures> before = old.bookkeeping().failures();
     String error = CheckOutput.without(old.status().err().orElse(""));
     if (!RestartRule.hasEndedByItself(old) || error.endsWith(ExitWords.SHUT_DOWN)) {
-      return before.filter(Failures::isLoop); // the node's doing proves nothing, either way
+      return before.filter(Failures::isLoop); // stopped from outside: neither failure nor recovery
     }
     Duration delay = RestartRule.delayOf(state, old);
     long lasted =
@@ -101,7 +102,7 @@ public final class CrashLoop implements Decider {
       return Optional.empty();
     }
     String why = completed ? EXITED : Printable.cut(shown.get(), LONGEST_ERROR);
-    // Else a task that leaks memory would count as well for most of each short life.
+    // Require twice the last run time, or a task that leaks memory would mostly look healthy.
     long steady = Math.min(2 * lasted, Failures.LONGEST_STEADY_MILLIS);
     return Optional.of(
         before

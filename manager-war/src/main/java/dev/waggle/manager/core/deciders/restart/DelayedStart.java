@@ -50,7 +50,7 @@ public final class DelayedStart implements Decider {
   private static void letStart(Draft draft, DecisionContext context, Task task, List<Task> slot) {
     long now = context.clusterMillis();
     List<Task> running = Predecessors.stillRunning(draft.state(), slot);
-    // A timeout is no verdict, and a second writer would corrupt pinned data.
+    // No timeout applies here, because a second writer would corrupt pinned data.
     if (slot.stream().anyMatch(old -> Predecessors.mayStillWrite(draft.state(), old, task))) {
       return;
     }
@@ -68,7 +68,7 @@ public final class DelayedStart implements Decider {
     draft.put(StartCondition.removedFrom(released));
   }
 
-  /** The slot shows why two of its tasks may run. */
+  /** Sets an error on the old task that explains why two tasks of the slot may be running. */
   private static Task overdue(Task old, Task successor, DecisionContext context) {
     String why = "did not report in time that it stopped: task " + successor.id() + " replaces it";
     TaskStatus status = old.status().withErr(why);
@@ -82,7 +82,7 @@ public final class DelayedStart implements Decider {
     return task.bookkeeping().awaitUntilMillis().orElse(Long.MIN_VALUE);
   }
 
-  /** When, in cluster time, a decision about the task could differ though nothing has changed. */
+  /** Returns the task's deadlines in cluster time, at which it must be checked again. */
   public static LongStream instants(Task task) {
     Task.Bookkeeping b = task.bookkeeping();
     return task.desiredState() == TaskState.READY

@@ -11,11 +11,10 @@ import java.util.Optional;
  * The slots of a service that keep failing, by the rule of {@link
  * dev.waggle.manager.core.deciders.restart.CrashLoop}.
  *
- * @param failures of all these slots together
- * @param since the first of them
+ * @param failures the total number of failures in these slots
+ * @param since the time of the first failure
  */
 public record Failing(int slots, long failures, Instant since) {
-  /** Empty if no slot has a loop. */
   public static Optional<Failing> of(List<Failures> loops) {
     return loops.stream()
         .map(Failures::since)
@@ -25,7 +24,7 @@ public record Failing(int slots, long failures, Instant since) {
                 new Failing(loops.size(), loops.stream().mapToLong(Failures::count).sum(), first));
   }
 
-  /** "1 of 3 tasks keeps failing (5 times): exit status 3". */
+  /** Returns a text such as "1 of 3 tasks keeps failing (5 times): exit status 3". */
   public String text(long wanted, Optional<String> cause) {
     return Words.of(slots, Math.max(slots, wanted), "task", "keeps failing", "keep failing")
         + " ("

@@ -14,8 +14,8 @@ import java.time.Duration;
 import java.util.stream.LongStream;
 
 /**
- * Gives up the tasks of a node that has been Down for 24 hours: their outcome will not be known,
- * and what they hold is free again. Counted from when the node was found Down, whoever led then.
+ * Orphans the tasks of a node that has been Down for 24 hours, which frees their resources. The
+ * time counts from when the node was marked Down, across leader changes.
  */
 public final class Orphaning implements Decider {
   /** How long a node may be Down before its tasks are orphaned. */
@@ -37,7 +37,7 @@ public final class Orphaning implements Decider {
     }
   }
 
-  /** Whether it may run. On a Down node it may, until the node says otherwise or is given up. */
+  /** Whether the task's container may run. On a Down node, true until reported or orphaned. */
   public static boolean mayHaveContainer(ClusterState state, Task task, long nowMillis) {
     return mayRun(task)
         || (RestartRule.isEndAwaited(task)
@@ -58,7 +58,7 @@ public final class Orphaning implements Decider {
         context);
   }
 
-  /** When, in cluster time, the tasks of the node are given up; empty if it is not Down. */
+  /** When, in cluster time, the tasks of the node are orphaned; empty if it is not Down. */
   public static LongStream instants(Node node) {
     return node.status().state() == NodeState.DOWN
         ? node.bookkeeping().downSinceMillis().stream().map(since -> since + PATIENCE.toMillis())

@@ -8,7 +8,7 @@ import dev.waggle.model.task.TaskState;
 import java.util.Comparator;
 import java.util.List;
 
-/** Tasks of a slot that are to stop and may still run on a node that can report their end. */
+/** Finds a slot's stopping tasks that may still run, on nodes that can report their end. */
 final class Predecessors {
   private static final Comparator<Task> NEWEST_FIRST =
       Comparator.<Task>comparingLong(task -> task.bookkeeping().createdAtMillis())
@@ -17,7 +17,7 @@ final class Predecessors {
 
   private Predecessors() {}
 
-  /** All such tasks, the newest first. */
+  /** Returns the slot's stopping tasks, newest first. */
   static List<Task> stillRunning(ClusterState state, List<Task> slot) {
     return slot.stream()
         .filter(task -> task.desiredState().isAfter(TaskState.COMPLETE))
@@ -31,13 +31,13 @@ final class Predecessors {
         && (!task.state().isTerminal() || isEvictedContainer(task));
   }
 
-  /** It counts as rejected, but has yet to stop like any other. */
+  /** Whether the task was evicted, and so is REJECTED, while its container still runs. */
   private static boolean isEvictedContainer(Task task) {
     return RestartRule.isEndAwaited(task)
         && task.status().containerStatus().filter(container -> container.pid() > 0).isPresent();
   }
 
-  /** Whether it is to stop, and may still write pinned data on its successor's node. */
+  /** Whether the stopping task may still write pinned data on its successor's node. */
   static boolean mayStillWrite(ClusterState state, Task old, Task successor) {
 
     return !DesiredState.isWanted(old)

@@ -8,10 +8,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The restarts of a slot, derived from the tasks that the slot still has: of those that were made
- * one after the other from one version of the spec, and of a job in one iteration, each but the
- * oldest is a restart. A task that a rollback made from an earlier version is a start, and so is
- * one that the rebalancer or a handover made. The reaper keeps enough of them.
+ * The restarts of a slot, derived from its stored tasks; the reaper keeps enough of them. Among
+ * consecutive tasks with the same spec version and job iteration, each but the oldest is a restart.
+ * Tasks created by a rollback, by the rebalancer or for a machine's shutdown do not count.
  */
 record RestartHistory(List<Task> restarts) {
 

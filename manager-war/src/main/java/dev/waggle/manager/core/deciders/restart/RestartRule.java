@@ -23,22 +23,22 @@ import java.util.stream.Stream;
  * stopped.
  */
 public final class RestartRule {
-  /** How long beyond its stop grace period a task's end is waited for. */
+  /** How long to wait for a task to end, in addition to its stop grace period. */
   public static final Duration STOP_PATIENCE = Duration.ofSeconds(60);
 
   /**
-   * Message of a task that the constraint enforcer has evicted: its container may still run. The
-   * stored state says it by this text alone, as with {@link #LOST}: neither ever changes.
+   * Message of a task that the constraint enforcer has evicted: its container may still run. This
+   * text, like {@link #LOST}, is the only stored marker, so it must never change.
    */
   public static final String EVICTED = "task rejected by constraint enforcer";
 
-  /** The same for a task whose cluster volume is drained or removed. */
+  /** Like {@link #EVICTED}, for a task whose cluster volume is drained or removed. */
   public static final String EVICTED_FROM_VOLUME = "task rejected by volume enforcer";
 
   /** Message of a task whose node was Down when it was removed: nobody waits for its end. */
   public static final String LOST = "Task belonged to a node that has been deleted, and was down";
 
-  /** Without a limit a broken run would never end, and all later ones would be skipped. */
+  /** Default limit for cron jobs. Without it, a failing run would block all later runs. */
   private static final long CRON_ATTEMPTS = 3;
 
   /** Whether the policy allows a successor for {@code task}, which is one of {@code slot}. */
@@ -55,7 +55,7 @@ public final class RestartRule {
             || hasAttemptsLeft(policy, maxAttempts(state, task), task, slot, nowMillis));
   }
 
-  /** When machines reboot in turn, a slot may be handed over once for each of them. */
+  /** Leaving a machine that shuts down costs no attempt: rolling reboots would use them up. */
   public static boolean costsNoAttempt(ClusterState state, Task task) {
     return DesiredState.isWanted(task)
         && !task.state().isTerminal()
@@ -72,7 +72,7 @@ public final class RestartRule {
     return asked == 0 && scheduled ? CRON_ATTEMPTS : asked;
   }
 
-  /** Whether the task is of a job with a schedule. */
+  /** Whether the task belongs to a cron job. */
   public static boolean isScheduled(ClusterState state, Task task) {
     return task.serviceId()
         .flatMap(state.servicesWithPolicies()::get)
@@ -88,7 +88,7 @@ public final class RestartRule {
         || RestartHistory.of(task, slot).within(window, endOf(task, nowMillis)) < attempts;
   }
 
-  /** A task that was given up while it ran ended when it was told to stop. */
+  /** Returns when the task ended or, if it has not, when its shutdown was requested. */
   private static long endOf(Task task, long nowMillis) {
     return task.state().isTerminal()
         ? task.bookkeeping().statusAppliedAtMillis()
@@ -96,7 +96,7 @@ public final class RestartRule {
   }
 
   /**
-   * Whether a task that ended before it was let start must rest until its own delay is over. This
+   * Whether a task that ended before its start time must wait out its own restart delay. This
    * bounds fast loops, such as a missing image, to one attempt per delay.
    */
   public boolean mustRest(Task task, long nowMillis) {
@@ -105,7 +105,7 @@ public final class RestartRule {
   }
 
   /**
-   * When the successor of {@code old} may start. No delay of the policy when the node is to blame:
+   * When the successor of {@code old} may start. The restart delay is skipped if the node is
    * drained, shutting down, Down or removed.
    *
    * @param slot the tasks of the slot, {@code old} among them and already desired to stop
@@ -116,7 +116,7 @@ public final class RestartRule {
     return awaiting(state, slot, startAt, nowMillis);
   }
 
-  /** When a task that is put into a slot without delay may start. */
+  /** Returns the start condition for a new task in the slot, without a restart delay. */
   public StartCondition newcomerIn(ClusterState state, List<Task> slot, long nowMillis) {
     return awaiting(state, slot, nowMillis, nowMillis);
   }
@@ -146,7 +146,7 @@ public final class RestartRule {
     return specOf(state, task).restartOrDefault().delayOrDefault();
   }
 
-  /** Whether the task has exited with 0 by itself, and its policy wants no other after that. */
+  /** Whether the task exited with 0 by itself, and its policy does not restart it then. */
   public static boolean hasCompletedAsIntended(ClusterState state, Task task) {
     return task.state() == TaskState.COMPLETE
         && hasEndedByItself(task)
@@ -157,7 +157,7 @@ public final class RestartRule {
     return specOf(state, task).restartOrDefault().conditionOrDefault();
   }
 
-  /** Complete, failed or rejected; and nobody had told it to stop. */
+  /** Whether the task completed, failed or was rejected without being stopped or evicted. */
   public static boolean hasEndedByItself(Task task) {
     boolean ended =
         task.state() == TaskState.COMPLETE
@@ -179,9 +179,8 @@ public final class RestartRule {
   }
 
   /**
-   * Whether the task was evicted and told to stop, and its node has yet to say that it has. It
-   * keeps its state when that comes; that its status is newer than the desired state is how it is
-   * known.
+   * Whether the task was evicted and its node has not yet confirmed the stop. The confirmation
+   * leaves the state REJECTED; it only makes the status newer than the shutdown request.
    */
   public static boolean isEndAwaited(Task task) {
     Task.Bookkeeping b = task.bookkeeping();
@@ -189,14 +188,14 @@ public final class RestartRule {
         && b.statusAppliedAtMillis() <= b.desiredShutdownAtMillis().orElse(Long.MAX_VALUE);
   }
 
-  /** Whether its container may run, on a node that can report its end. */
+  /** Whether the task's container may run, on a node that can report its end. */
   public static boolean mayStillRun(ClusterState state, Task task) {
     return !task.state().isBefore(TaskState.ASSIGNED)
         && (!task.state().isTerminal() || isEndAwaited(task))
         && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
   }
 
-  /** The evicted task, whose node has now said that it has ended. */
+  /** Records that the node has confirmed the end of the evicted task. */
   public static Task ended(Task evicted, long nowMillis) {
     Task.Bookkeeping b = evicted.bookkeeping();
     long told = b.desiredShutdownAtMillis().orElse(nowMillis);

@@ -19,7 +19,7 @@ public record StartCondition(long startAtMillis, Optional<TaskId> awaits, long a
     return awaits.isEmpty() && startAtMillis <= nowMillis;
   }
 
-  /** The task, waiting for this. */
+  /** Returns the task with this condition stored in its bookkeeping. */
   public Task applyTo(Task task) {
     return task.withBookkeeping(
         task.bookkeeping()
@@ -27,7 +27,7 @@ public record StartCondition(long startAtMillis, Optional<TaskId> awaits, long a
             .withAwaits(awaits, OptionalLong.of(awaitUntilMillis)));
   }
 
-  /** The task, waiting for others of its slot until then at most. */
+  /** Returns the task with a new deadline for waiting on the other tasks of its slot. */
   static Task awaitingUntil(Task task, long awaitUntilMillis) {
     return task.withBookkeeping(
         task.bookkeeping()
@@ -35,8 +35,8 @@ public record StartCondition(long startAtMillis, Optional<TaskId> awaits, long a
   }
 
   /**
-   * The task, waiting for nothing any more but a node. One that an update made, and that has none
-   * yet, keeps in mind for which task it came: that one's place is owed to it.
+   * Clears the task's start condition. An update's unscheduled task keeps the reference to the task
+   * that it replaces, which gives it priority for the freed resources.
    */
   static Task removedFrom(Task task) {
     Task.Bookkeeping b = task.bookkeeping();

@@ -12,22 +12,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tasks that count as ended though their container may still run, or be about to start: those that
- * the constraint enforcer has evicted, until their node says that they have stopped, and those of a
- * node that has left or was removed while it lived, which can say nothing any more. Each is given
- * the time that it has to stop.
+ * Tasks that count as ended although their container may still run or start: evicted tasks until
+ * their node confirms the stop, and tasks of a live node that left or was removed and so cannot
+ * report. Each is assumed to run until its stop grace period is over.
  */
 final class UnreportedEnds {
   private UnreportedEnds() {}
 
-  /** Those of the tasks that may still run. */
+  /** Returns the slot's unreported tasks that are still within their grace period. */
   static List<Task> in(ClusterState state, Collection<Task> slot, long nowMillis) {
     return slot.stream()
         .filter(task -> isUnreported(state, task) && endMillis(state, task) > nowMillis)
         .toList();
   }
 
-  /** Until when one of them may, in cluster time; in the past if there is none. */
+  /** Returns the cluster time when the last grace period ends; in the past if there is none. */
   static long lastMillis(ClusterState state, Collection<Task> unreported) {
     return unreported.stream()
         .mapToLong(task -> endMillis(state, task))

@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Nodes that have just come back while others are still away. The first of them would get all that
- * waits, and keep it: nothing that runs is moved later. So it gets one task of each service, and
- * the others wait a moment for the next node. Only the leader's memory knows of it; a new leader
- * lets nobody wait. Confined to the control thread.
+ * Throttles scheduling onto nodes that have just returned while others are still away. Otherwise
+ * the first node would get all pending tasks and keep them. Instead it gets one task of each
+ * service, and the rest wait briefly for the next node. The state is in memory, so a new leader
+ * holds nothing back. Confined to the control thread.
  */
 final class Arrivals {
-  /** How long the next node is waited for, and how long in all if one comes after the other. */
+  /** Caps the total wait at this many timeouts, if nodes return one after another. */
   private static final int MOST_WAITS = 4;
 
   private final long patienceMillis;
@@ -30,17 +30,17 @@ final class Arrivals {
   private final Set<ServiceId> heldBack = new HashSet<>();
 
   /**
-   * @param patience how long the next node is waited for
+   * @param patience how long to wait for the next node
    */
   Arrivals(Duration patience) {
     this.patienceMillis = patience.toMillis();
   }
 
   /**
-   * A round begins.
+   * Detects returning nodes at the start of a round.
    *
-   * @param isSettled whether the agents have had the time to find this leader: before that none of
-   *     them arrives
+   * @param isSettled whether the agents have had time to find this leader; earlier connections do
+   *     not count as returns
    */
   void observe(
       ClusterState state, Predicate<NodeId> hasSession, boolean isSettled, long nowMillis) {
@@ -52,7 +52,7 @@ final class Arrivals {
       }
     }
     if (nowMillis >= endMillis()) {
-      arrived.clear(); // no round was needed at that time, so those are from an earlier wait
+      arrived.clear(); // left over from a wait that expired between rounds
     }
     if (isKnown) {
       now.stream().filter(node -> !present.contains(node)).forEach(n -> arrive(n, nowMillis));
@@ -76,7 +76,7 @@ final class Arrivals {
     return Math.min(lastMillis + patienceMillis, firstMillis + MOST_WAITS * patienceMillis);
   }
 
-  /** Whether the node may have one more task of the service, of those that have waited. */
+  /** Whether the node may take another of the service's previously refused tasks. */
   boolean mayTake(NodeId node, ServiceId service) {
     Set<ServiceId> taken = arrived.get(node);
     if (taken != null && taken.contains(service)) {
@@ -86,7 +86,7 @@ final class Arrivals {
     return true;
   }
 
-  /** A task of the service was put on the node. */
+  /** Records that a task of the service was assigned to the node. */
   void took(NodeId node, ServiceId service) {
     Set<ServiceId> taken = arrived.get(node);
     if (taken != null) {
@@ -99,12 +99,11 @@ final class Arrivals {
     return heldBack.contains(service);
   }
 
-  /** Whether any do. */
   boolean holdsBack() {
     return !heldBack.isEmpty();
   }
 
-  /** Until when they wait; {@link Long#MAX_VALUE} if none does. */
+  /** Returns when the wait ends; {@link Long#MAX_VALUE} if no task is held back. */
   long nextMillis() {
     return holdsBack() ? endMillis() : Long.MAX_VALUE;
   }

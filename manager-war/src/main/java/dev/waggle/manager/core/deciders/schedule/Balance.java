@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Which move would spread a service better, by the scheduler's filters and its order: first the
- * branches of the spread preferences, then the tasks of the service, then all replicated tasks.
+ * Finds a move that would spread a service better, by the scheduler's filters and its order: first
+ * the branches of the spread preferences, then the tasks of the service, then all replicated tasks.
  * Each move lowers the sum of squares on the first level that it changes, so moves come to an end.
  */
 public final class Balance {
@@ -32,7 +32,7 @@ public final class Balance {
   public record Better(Task task, Node target) {}
 
   /**
-   * @param path its branch on each level, the node itself last; each names those above it
+   * @param path the node's branch on each spread level, each as a full path; the node is last
    */
   private record Spot(NodeView view, List<List<String>> path, List<Task> tasks) {}
 
@@ -44,15 +44,15 @@ public final class Balance {
             .toList();
   }
 
-  /** The best move of a task that may move to a node that may take one. */
+  /** Returns the best move among the movable tasks and the allowed target nodes. */
   public Optional<Better> of(
       RetainedSpec spec, Predicate<Task> mayMove, Predicate<NodeId> mayTake) {
     return of(spec, mayMove, mayTake, any -> false);
   }
 
   /**
-   * The same while some nodes cannot take one yet. Another node stands in for such a one only if it
-   * spreads the service as well: from a worse one the task would have to move again.
+   * Returns the best move while the nodes in {@code notYet} must wait. Another node is used instead
+   * only if it spreads the service equally well; otherwise the task would move twice.
    */
   public Optional<Better> of(
       RetainedSpec spec,
@@ -121,7 +121,7 @@ public final class Balance {
     return spots;
   }
 
-  /** Compares level by level, as if the other had so many tasks less. */
+  /** Compares task counts level by level, as if {@code other} had {@code less} fewer tasks. */
   private static int compare(Map<List<String>, Integer> counts, Spot one, Spot other, int less) {
     for (int level = 0; level < one.path.size(); level++) {
       List<String> its = one.path.get(level);
@@ -135,7 +135,7 @@ public final class Balance {
     return 0;
   }
 
-  /** If the first node of a lowest branch will not do, no other of that branch will. */
+  /** Returns the best node of each leaf branch. If it gains nothing, no other there will. */
   private static List<Spot> firstOfEachBranch(
       List<Spot> spots, Comparator<Spot> order, Predicate<Spot> counts) {
     Map<List<List<String>>, Spot> first = new LinkedHashMap<>();

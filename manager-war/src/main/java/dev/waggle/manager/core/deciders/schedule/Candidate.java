@@ -3,12 +3,12 @@ package dev.waggle.manager.core.deciders.schedule;
 import java.util.Comparator;
 
 /**
- * A node that may get tasks of one group, with what its rank depends on. The order spreads: fewer
- * tasks of the service first, then fewer tasks at all; a node on which the service has failed again
- * and again comes after those on which it has not.
+ * A node with the counts that rank it for one group of tasks. Nodes with fewer tasks of the service
+ * come first, then those with fewer tasks in total. Nodes on which the service has failed
+ * repeatedly come last.
  */
 final class Candidate {
-  /** So many recent failures outweigh every other reason. */
+  /** This many recent failures outweigh all other ranking criteria. */
   private static final int TOO_MANY_FAILURES = 5;
 
   static final Comparator<Candidate> SPREAD = Candidate::compare;
@@ -19,7 +19,7 @@ final class Candidate {
   private int tasksOfService;
 
   /**
-   * @param position of the node among all, in the order of their ids: it decides between equals
+   * @param position the node's index in id order, which breaks ties
    */
   Candidate(NodeView view, int position, int tasksOfService, int failures) {
     this.view = view;
@@ -28,8 +28,8 @@ final class Candidate {
     this.failures = failures;
   }
 
-  // Written out, for every service of a round compares every node: with a chain of comparators the
-  // scheduler places little more than half as many tasks of small services in a second.
+  // Unrolled for speed: each service in a round compares all nodes, and a comparator chain almost
+  // halves the throughput for small services.
   private static int compare(Candidate one, Candidate other) {
     int order = Integer.compare(one.weighingFailures(), other.weighingFailures());
     if (order == 0) {
@@ -60,7 +60,6 @@ final class Candidate {
     return failures;
   }
 
-  /** One more task of the service is on the node. */
   void countTask() {
     tasksOfService++;
   }

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The nodes for tasks of one spec, with what the tasks of the service on them say for each. */
+/** Builds the {@link Candidate} nodes for the tasks of one spec. */
 final class Candidates {
   private Candidates() {}
 
@@ -16,7 +16,7 @@ final class Candidates {
    * A candidate for each node.
    *
    * @param views in the order of the nodes' ids
-   * @param memory of failures; what the state has of them is added to it
+   * @param memory the recent failures; those stored in the state are added to it
    */
   static List<Candidate> of(
       ClusterState state,

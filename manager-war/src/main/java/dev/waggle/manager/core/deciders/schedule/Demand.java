@@ -17,10 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What tasks of one spec ask of a node, read from the spec once for all of them.
+ * The scheduling requirements of one spec, parsed once for all of its tasks.
  *
- * @param constraints empty also when they cannot be read
- * @param clusterVolumes what its mounts of that kind name
+ * @param constraints also empty if they cannot be parsed
  */
 record Demand(
     ServiceId service,

@@ -31,7 +31,7 @@ final class Explanation {
 
   private record Count(PlacementFilter filter, long nodes) {}
 
-  /** What a task that waits for a node shows, as the reference system words it. */
+  /** Returns the error of a pending task, in Docker's wording. */
   String text() {
     String reasons = reasons();
     return reasons.isEmpty() ? "no suitable node" : "no suitable node (" + reasons + ")";

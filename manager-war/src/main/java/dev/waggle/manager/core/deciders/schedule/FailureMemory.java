@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Where tasks of each spec have failed lately. The state keeps too few of them to tell that a node
- * never takes a service: one task of each slot, if the history is short. A new leader begins with
- * those that the state has, so it may try such a node again. Confined to the control thread.
+ * Remembers on which nodes the tasks of each spec failed recently. With a short task history, the
+ * state keeps too few to detect a node that always fails. A new leader starts from the state, so it
+ * may try such a node again. Confined to the control thread.
  */
 final class FailureMemory {
   private static final long WINDOW = Scheduler.FAILURE_WINDOW.toMillis();
 
-  /** So many of one spec are told apart on a node; more say nothing new. */
+  /** The most failures counted for one spec on one node; more add no information. */
   private static final int MOST = 32;
 
   private final Map<Spec, Map<NodeId, Failures>> failures = new HashMap<>();
@@ -46,7 +46,7 @@ final class FailureMemory {
     }
   }
 
-  /** Takes in what has changed since the last round. */
+  /** Records the failures since the last round, and drops expired ones. */
   void observe(Draft draft, long nowMillis) {
     if (draft.isAboutEverything()) {
       read.clear();
@@ -62,7 +62,7 @@ final class FailureMemory {
         .forEach(task -> note(task, nowMillis));
   }
 
-  /** Takes in the failures that the state has. Later ones come with the rounds. */
+  /** Loads the service's failures from the state, once. {@link #observe} adds later ones. */
   void readOnce(ClusterState state, ServiceId service, long nowMillis) {
     if (read.add(service)) {
       state.tasksOf(service).forEach(task -> note(task, nowMillis));

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a node has left of its resources while tasks take their share; may go below zero when more
- * was given out than the node now has. Confined to one round.
+ * The unreserved resources of a node. They are negative if the node now has less than its tasks
+ * reserve. Confined to one round.
  */
 public final class FreeResources {
   private long nanoCpus;
@@ -27,7 +27,6 @@ public final class FreeResources {
     this.memoryBytes = memoryBytes;
   }
 
-  /** All that a node reports to have. */
   public static FreeResources of(Resources total) {
     FreeResources free = new FreeResources(total.nanoCpusOrZero(), total.memoryBytesOrZero());
     total.genericOrEmpty().forEach(free::giveBack);
@@ -50,19 +49,19 @@ public final class FreeResources {
     return memoryBytes;
   }
 
-  /** Whether so much processor and memory is left. */
+  /** Whether enough CPU and memory is free. */
   public boolean hasBasics(Resources wanted) {
     return wanted.nanoCpusOrZero() <= nanoCpus && wanted.memoryBytesOrZero() <= memoryBytes;
   }
 
-  /** Whether all that is wanted is left. */
+  /** Whether enough CPU, memory and generic resources are free. */
   public boolean has(Resources wanted) {
     return hasBasics(wanted)
         && wanted.genericOrEmpty().stream()
             .allMatch(resource -> amount(resource) <= left(resource.resourceKind()));
   }
 
-  /** What of the wanted is not left, with both numbers. */
+  /** Describes each insufficient resource, with the requested and the free amount. */
   String shortage(Resources wanted) {
     List<String> lacking = new ArrayList<>();
     note(lacking, "NanoCPUs", wanted.nanoCpusOrZero(), nanoCpus);
@@ -85,7 +84,7 @@ public final class FreeResources {
     return names == null || names.isEmpty() ? counted.getOrDefault(kind, 0L) : names.size();
   }
 
-  /** Tasks reserve numbers of things, never a thing by its name. */
+  /** Returns the reserved count. A reservation by name can never be satisfied. */
   private static long amount(GenericResource resource) {
     return resource instanceof DiscreteResourceSpec r ? r.value().orElse(0L) : Long.MAX_VALUE;
   }
@@ -121,7 +120,7 @@ public final class FreeResources {
     return chosen;
   }
 
-  /** A task takes its reservation and the generic resources that it was given. */
+  /** Subtracts a task's reservation and its assigned generic resources. */
   public void take(Resources reserved, List<GenericResource> assigned) {
     nanoCpus -= reserved.nanoCpusOrZero();
     memoryBytes -= reserved.memoryBytesOrZero();

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.schedule;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Words;
 
-/** An older agent deletes a task's anonymous volumes with its container. */
+/** Excludes older agents if anonymous volumes must be kept: they delete them with the task. */
 final class KeptVolumesFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView view, Demand demand) {

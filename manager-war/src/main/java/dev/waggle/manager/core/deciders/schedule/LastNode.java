@@ -17,14 +17,14 @@ record LastNode(ClusterState state, Task task) {
   /** After so many failed attempts the node itself may be broken. */
   private static final int MAX_FAILED_STARTS = 5;
 
-  /** Empty also beside a task that goes on: start-first would put two writers on its files. */
+  /** Returns the node to try. Empty if the old task keeps running there, to avoid two writers. */
   Optional<NodeId> node() {
     return task.dataHint()
         .lastNode()
         .filter(node -> !failsToStart() && liveOn(node).noneMatch(DesiredState::isWanted));
   }
 
-  /** Whether its predecessor is about to free what it holds there, such as a host port. */
+  /** Whether the task's predecessor is about to free resources or a host port on the node. */
   boolean awaitsRoomOn(NodeId node) {
     return task.desiredState() == TaskState.READY && liveOn(node).findAny().isPresent();
   }
@@ -40,7 +40,7 @@ record LastNode(ClusterState state, Task task) {
             .isPresent();
   }
 
-  /** The only replica keeps crashing on its data rather than run on none. */
+  /** Whether the service has other replicas. A sole one stays with its data, even if crashing. */
   boolean hasPeers() {
     return new TaskData(state, task)
         .service()

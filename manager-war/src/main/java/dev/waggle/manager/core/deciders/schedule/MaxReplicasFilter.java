@@ -26,7 +26,7 @@ final class MaxReplicasFilter implements PlacementFilter {
         + "";
   }
 
-  /** Without a number, and spelled so, in the reference system too. */
+  /** Returns Docker's exact text, which has no count and this misspelling. */
   @Override
   public String explain(long nodes) {
     return "max replicas per node limit exceed";

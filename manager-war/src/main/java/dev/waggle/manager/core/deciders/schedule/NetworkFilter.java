@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The networks of the task work on the node: else the task would start, and nobody reach it. */
+/** Requires the task's networks to work on the node. Otherwise the task would be unreachable. */
 final class NetworkFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView view, Demand demand) {

@@ -13,15 +13,15 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The scheduler's filters, for whoever explains many specs against one state: what the tasks of a
- * node hold is read once for all of them. Confined to one thread.
+ * Runs the scheduler's filters for many specs against one state, reading each node's load only
+ * once. Confined to one thread.
  */
 public final class NodeChecks {
   private final ClusterState state;
   private final Predicate<NodeId> takesTasks;
   private final Map<NodeId, NodeView> views = new HashMap<>();
 
-  /** What a user can do about a refusal depends on this. */
+  /** The category of a refusal, which determines the advice to the user. */
   public enum Cause {
     UNAVAILABLE,
     RESOURCES,
@@ -35,19 +35,19 @@ public final class NodeChecks {
   /**
    * The first filter that refuses a node.
    *
-   * @param detail what was asked for and what there is; worded only for nodes that are shown
+   * @param detail the requirement and the node's actual value; computed only if shown
    */
   public record Refused(Node node, Cause cause, Supplier<String> detail) {}
 
   /**
-   * @param takesTasks whether the node has a session and is ready by its own word
+   * @param takesTasks whether the node has a session and reports that it is ready
    */
   public NodeChecks(ClusterState state, Predicate<NodeId> takesTasks) {
     this.state = state;
     this.takesTasks = takesTasks;
   }
 
-  /** Tells of each node why it would not take one more task of the spec. */
+  /** Returns a function that explains why a node would refuse another task of the spec. */
   public Function<Node, Optional<Refused>> of(RetainedSpec spec) {
     Demand demand = Demand.of(state, spec);
     return node -> {

@@ -21,9 +21,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * A node as the scheduler sees it within one round, kept up to date with each task that is put on
- * it. Tasks that wait for the node hold nothing there. What its tasks hold is only read when a task
- * is about to be put on it, so that a round costs what it changes. A task that is to stop no longer
+ * A node as the scheduler sees it in one round, updated with each assignment. Its load is read
+ * lazily, so untouched nodes cost nothing. Pending tasks reserve nothing. A stopping task no longer
  * counts as active, but holds its resources and ports until it has ended.
  */
 final class NodeView {
@@ -40,7 +39,7 @@ final class NodeView {
   }
 
   /**
-   * @param newest has the claims on cluster volumes that the round has made on any node
+   * @param newest supplies the current draft state, with this round's cluster volume claims
    */
   NodeView(ClusterState state, Supplier<ClusterState> newest, Node node, boolean hasSession) {
     this.newest = newest;
@@ -54,7 +53,7 @@ final class NodeView {
     return node;
   }
 
-  /** What it has said of networks; empty of an older version. */
+  /** Returns the node's network report; empty if it runs an older version. */
   Optional<NodeNetwork.Reported> reported() {
     return node.bookkeeping().network().map(NodeNetwork::reported);
   }
@@ -87,7 +86,7 @@ final class NodeView {
     return load().ports.contains(port);
   }
 
-  /** Puts a task on the node; the answer is the generic resources that it is given. */
+  /** Accounts for a new task on the node. Returns the generic resources assigned to it. */
   List<GenericResource> place(Demand demand) {
     activeTasks++;
     placed.merge(demand.service(), 1, Integer::sum);
@@ -119,7 +118,7 @@ final class NodeView {
     return read;
   }
 
-  /** What the tasks on the node hold. */
+  /** The resources and ports that the node's tasks hold. */
   private static final class Load {
     private final FreeResources free;
     private final Set<TakenPort> ports = new HashSet<>();

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What has become of the tasks that waited, until it is written to the draft. */
+/** Buffers the scheduler's task changes until they are written to the draft. */
 final class Outcomes {
   private final Draft draft;
   private final List<Decided> decided = new ArrayList<>();
@@ -21,10 +21,7 @@ final class Outcomes {
     decided.add(new Decided(waiting.position(), now));
   }
 
-  /**
-   * In the order of the ids, as the state keeps them: a change goes the way through the trees that
-   * the one before it has just read, instead of one that no cache holds.
-   */
+  /** Writes the tasks in id order, so that consecutive tree updates hit the CPU cache. */
   void write() {
     if (decided.isEmpty()) {
       return;
@@ -33,7 +30,7 @@ final class Outcomes {
     for (int i = 0; i < order.length; i++) {
       order[i] = (long) decided.get(i).position() << Integer.SIZE | i;
     }
-    Arrays.sort(order); // numbers: comparing objects costs many times as much
+    Arrays.sort(order); // sorting primitives is many times faster than sorting objects
     List<Task> tasks = new ArrayList<>(order.length);
     for (long place : order) {
       tasks.add(decided.get((int) place).task());

@@ -41,9 +41,9 @@ final class PinnedPlacement {
   }
 
   /**
-   * Returns why the task waits, if it does.
+   * Tries to assign the task. Returns the reason if it stays pending.
    *
-   * @param ranked for a task whose data has no node yet
+   * @param ranked the ranked nodes, used if the task's data has no node yet
    */
   Optional<String> place(
       Task task,
@@ -90,7 +90,7 @@ final class PinnedPlacement {
         : Optional.of(obstacles.stream().findFirst().orElseGet(group::tell));
   }
 
-  /** The first task chooses for all services that share its data: if it can, a node for each. */
+  /** Prefers nodes that suit all services sharing the data, since the first task pins it. */
   private Predicate<NodeView> suitsAll(
       DataGroup together, RefusalMemory.Group group, List<String> obstacles) {
     if (together.services().size() <= 1) {
@@ -131,7 +131,8 @@ final class PinnedPlacement {
   }
 
   /**
-   * Nobody waits for the end of a task on a lost node, or of a removed service, but this one must.
+   * Blocks while an earlier task may still use the data. The restart rule does not wait for tasks
+   * on a lost node or of a removed service.
    */
   private Optional<String> stillUsed(Task task, List<LocalData> data, Node node) {
     return state.tasksOn(node.id()).stream()
@@ -143,7 +144,7 @@ final class PinnedPlacement {
         .map(old -> "an earlier task still uses it");
   }
 
-  /** It may have the slot's anonymous volumes, and not have said so yet. */
+  /** Whether the old task may use the slot's anonymous volumes without having reported them. */
   private boolean isUnreported(Task old, Task task) {
     return old.state().isBefore(TaskState.RUNNING)
         && old.slot() == task.slot()

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.deciders.schedule;
 import java.util.List;
 import java.util.Optional;
 
-/** The filters in the order in which a node is asked; the first that refuses gives the reason. */
+/** The placement filters in evaluation order. The first that refuses a node gives the reason. */
 final class Pipeline {
   static final List<PlacementFilter> FILTERS =
       List.of(

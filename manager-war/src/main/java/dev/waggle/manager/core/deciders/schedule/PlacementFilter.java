@@ -8,7 +8,7 @@ import java.util.Optional;
  * of these changes.
  */
 interface PlacementFilter {
-  /** Whether the node passes; a demand that the filter does not concern passes everywhere. */
+  /** Whether the node passes. A filter that does not apply to the demand accepts every node. */
   boolean accepts(NodeView node, Demand demand);
 
   /**
@@ -22,21 +22,21 @@ interface PlacementFilter {
   /** What the filter checks, in one or two words. */
   String name();
 
-  /** What was asked for and what there is, of a node that the filter has refused. */
+  /** Describes the requirement and the actual value, for a node that this filter refused. */
   String detail(NodeView node, Demand demand);
 
   /**
-   * What the task says of one refused node, where the count alone would not tell what to do. It
-   * comes first: {@code service ps} shows 30 characters, and {@code service create} 75.
+   * Returns a hint about one refused node, if the count alone is not actionable. It starts the
+   * task's error, because {@code service ps} shows 30 characters and {@code service create} 75.
    */
   default Optional<String> hint(NodeView node, Demand demand) {
     return Optional.empty();
   }
 
-  /** Why so many nodes did not pass, in the reference system's words. */
+  /** Returns the reason for refusing this number of nodes, in Docker's wording. */
   String explain(long nodes);
 
-  /** {@code "<one>"} for one node, {@code "<many>"} with the number put in for several. */
+  /** Returns {@code one} for one node, else {@code many} with the count in place of "%d". */
   static String counted(long nodes, String one, String many) {
     return nodes == 1 ? one : many.replace("%d", Long.toString(nodes));
   }

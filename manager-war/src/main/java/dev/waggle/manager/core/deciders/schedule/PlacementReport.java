@@ -15,12 +15,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Where a task could run now, and why not elsewhere: every node's answer, with the numbers that it
- * rests on. Of a task that was made for one node, that node's.
+ * Explains for each node whether a task could run there now. For a preassigned task, only its own
+ * node is listed.
  *
- * @param service name of its service
- * @param err what the task itself shows
- * @param nodes those that would take it, best first; then the others
+ * @param service the name of the task's service
+ * @param err the error in the task's status
+ * @param nodes the accepting nodes, best first, then the others
  */
 public record PlacementReport(
     String task,
@@ -39,14 +39,13 @@ public record PlacementReport(
   }
 
   /**
-   * One node's answer.
+   * The result for one node.
    *
    * @param accepts whether all filters let the task pass
-   * @param refusal of a node that does not accept
+   * @param refusal the reason, if the node does not accept
    * @param tasksOfService active tasks of the service on the node; fewest is best
    * @param tasks active tasks of all services on the node
-   * @param recentFailures of this spec on the node within five minutes; from five on they count
-   *     most
+   * @param recentFailures this spec's failures on the node in five minutes; five rank it last
    */
   public record NodeAnswer(
       String node,
@@ -58,18 +57,18 @@ public record PlacementReport(
       int recentFailures) {}
 
   /**
-   * Why a node does not accept.
+   * Why a node does not accept the task.
    *
-   * @param filter the first that refused
-   * @param reason as it stands in the task's err when only this node refuses
-   * @param detail what was asked for and what there is
+   * @param filter the name of the first filter that refused
+   * @param reason the text for the task's error if only this node refused
+   * @param detail the requirement and the node's actual value
    */
   public record Refusal(String filter, String reason, String detail) {}
 
   /**
-   * Asks every node.
+   * Runs the filters for every node.
    *
-   * @param takesTasks whether the node has a session and is ready by its own word
+   * @param takesTasks whether the node has a session and reports that it is ready
    */
   public static PlacementReport of(ClusterState state, Task task, Predicate<NodeId> takesTasks) {
     Optional<RetainedSpec> spec = state.specOf(task);

@@ -6,7 +6,7 @@ import dev.waggle.model.spec.service.Placement;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The image exists for the node's processor and system. */
+/** The image supports the node's architecture and operating system. */
 public final class PlatformFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView view, Demand demand) {
@@ -25,7 +25,7 @@ public final class PlatformFilter implements PlacementFilter {
     return platform.architecture().isPresent() || platform.os().isPresent();
   }
 
-  /** What the image does not say suits every node. */
+  /** An unspecified architecture or operating system matches every node. */
   private static boolean suits(Platform wanted, Platform actual) {
     String architecture = canonical(wanted.architecture().orElse(""));
     String os = wanted.os().orElse("");
@@ -34,7 +34,7 @@ public final class PlatformFilter implements PlacementFilter {
         && (os.isEmpty() || os.equals(actual.os().orElse("")));
   }
 
-  /** Images and kernels have different words for one processor. */
+  /** Maps the kernel's name of an architecture to the name that images use. */
   private static String canonical(String architecture) {
     return switch (architecture) {
       case "x86_64" -> "amd64";

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * described its engine passes; one that lists no log plugin at all passes for every log.
  */
 final class PluginFilter implements PlacementFilter {
-  /** The local drivers to which an agent attaches a task; what an engine lists beyond is moot. */
+  /** The local network drivers that agents support. Others that an engine lists are ignored. */
   private static final Set<String> ATTACHABLE =
       Set.of("bridge", "host", "null", "macvlan", "ipvlan");
 
@@ -21,7 +21,7 @@ final class PluginFilter implements PlacementFilter {
     return demand.plugins().stream().allMatch(need -> isMet(view, need));
   }
 
-  /** Every engine lists {@code overlay}; only the agent's own report says that it carries ours. */
+  /** Every engine lists {@code overlay}, so overlay support is taken from the agent's report. */
   private static boolean isMet(NodeView view, PluginNeed need) {
     if (need.equals(new PluginNeed(PluginNeed.NETWORK, PluginNeed.OVERLAY))) {
       return view.reported().filter(NodeNetwork.Reported::carries).isPresent();

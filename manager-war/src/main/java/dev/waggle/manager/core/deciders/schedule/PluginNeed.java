@@ -23,14 +23,13 @@ record PluginNeed(String type, String name) {
   static final String VOLUME = "Volume";
   static final String LOG = "Log";
 
-  /** What carries networks between nodes: ingress ports and the networks of users. */
+  /** The driver of multi-host networks, including ingress. */
   static final String OVERLAY = OverlayLabels.DRIVER;
 
   private static final List<String> PREDEFINED = List.of("bridge", "host");
   private static final String NO_NETWORK = "none";
   private static final String NO_NETWORK_DRIVER = "null";
 
-  /** All that a task of this spec needs. */
   static Set<PluginNeed> of(ClusterState state, RetainedSpec spec) {
     Set<PluginNeed> needs = new LinkedHashSet<>();
     TaskSpec task = spec.taskTemplate();
@@ -75,7 +74,7 @@ record PluginNeed(String type, String name) {
         .orElseGet(() -> driverOf(network.name()));
   }
 
-  /** Docker's own networks have their drivers; every other one is an overlay unless it says so. */
+  /** Returns the default driver for a network name: overlay, unless it is built into Docker. */
   private static String driverOf(String name) {
     if (name.equals(NO_NETWORK)) {
       return NO_NETWORK_DRIVER;

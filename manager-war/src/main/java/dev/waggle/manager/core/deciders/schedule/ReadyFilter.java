@@ -4,7 +4,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 
-/** The node answers, the operator lets it take tasks, and it has a session with this leader. */
+/** The node is Ready and active, and has a session with this leader. */
 final class ReadyFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView view, Demand demand) {

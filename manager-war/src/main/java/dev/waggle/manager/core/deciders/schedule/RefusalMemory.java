@@ -21,16 +21,15 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Which nodes have refused tasks that still wait, so that a node is asked again only after
- * something there has changed that it refused for, and a waiting task is checked only when an
- * answer is another one. What is remembered never differs from what asking would give; forgetting
- * it costs time and nothing else. Confined to the control thread.
+ * Caches which nodes refused the pending tasks. A node is checked again only after a change that
+ * may affect its refusal, and a pending task only when a node's result changes. The cache always
+ * equals a fresh check, so clearing it only costs time. Confined to the control thread.
  */
 final class RefusalMemory {
-  /** Beyond so many, groups are asked for anew in each round. */
+  /** The most cached refusals. Groups beyond it are checked again in every round. */
   private static final int MOST = 500_000;
 
-  /** After so many rounds all tasks are checked, to forget of what none waits any more. */
+  /** After this many rounds all tasks are checked, to evict groups with no pending tasks. */
   private static final int MOST_ROUNDS = 1_000;
 
   private final Map<NodeId, Seen> seen = new HashMap<>();
@@ -42,19 +41,19 @@ final class RefusalMemory {
   private boolean complete;
   private int roundsSinceAll;
 
-  /** What a node's answer depends on. */
+  /** The inputs on which a node's result depends. */
   private record Seen(NodeContent content, boolean hasSession) {
     boolean isSameAs(Seen other) {
       return isSameNode(other) && content.isSameAs(other.content);
     }
 
-    /** But for the tasks there. */
+    /** Compares the node and its session, ignoring its tasks. */
     boolean isSameNode(Seen other) {
       return hasSession == other.hasSession && content.node() == other.content.node();
     }
   }
 
-  /** What tasks of one spec ask for, and who has refused it. */
+  /** The requirements of one spec, and the nodes that refused them. */
   static final class Group {
     private final String spec;
     private final Demand demand;
@@ -62,7 +61,7 @@ final class RefusalMemory {
 
     private final SortedMap<NodeId, String> hints = new TreeMap<>();
 
-    /** Refusals that may not hold any more; the text still tells them. */
+    /** Invalidated refusals that the cached text still includes. */
     private final Map<NodeId, PlacementFilter> doubtful = new HashMap<>();
 
     private Optional<String> text = Optional.empty();
@@ -90,7 +89,7 @@ final class RefusalMemory {
       return demand;
     }
 
-    /** The filter that refuses the node; the node is asked only if its answer is not known. */
+    /** Returns the filter that refuses the node. Runs the filters only on a cache miss. */
     Optional<PlacementFilter> ask(NodeView view) {
       NodeId node = view.node().id();
       Optional<PlacementFilter> known = Optional.ofNullable(refusals.get(node));
@@ -111,7 +110,7 @@ final class RefusalMemory {
       return refusal;
     }
 
-    /** What precedes the reason of a node that has refused; empty text for nothing. */
+    /** Returns the hint that precedes the reason for a refused node, or "". */
     String hintOf(NodeId node) {
       return hints.getOrDefault(node, "");
     }
@@ -131,7 +130,7 @@ final class RefusalMemory {
               });
     }
 
-    /** What a task of the group that waits for a node shows. */
+    /** Returns the error text for the group's pending tasks. */
     String explanation() {
       if (!doubtful.isEmpty()) {
         doubtful.keySet().forEach(hints::remove);
@@ -147,18 +146,18 @@ final class RefusalMemory {
       return explained;
     }
 
-    /** The same, for all tasks of the group that wait. */
+    /** Returns the {@link #explanation}, and records that the pending tasks now show it. */
     String tell() {
       told = Optional.of(explanation());
       return explanation();
     }
 
-    /** Whether its tasks show something else than they would now. */
+    /** Whether the explanation differs from the one that the pending tasks show. */
     boolean isNews() {
       return told.isPresent() && !told.equals(Optional.of(explanation()));
     }
 
-    /** Whether its tasks wait for any node, and not each for its own. */
+    /** Whether the group's tasks wait for any node, rather than for preassigned ones. */
     boolean isForAnyNode() {
       return told.isPresent();
     }
@@ -172,15 +171,11 @@ final class RefusalMemory {
     this.most = most;
   }
 
-  /**
-   * A round begins: forgets the answers that may be others now.
-   *
-   * @return the nodes that are not what they were in the last round
-   */
+  /** Starts a round and invalidates stale refusals. Returns the nodes that changed. */
   List<NodeId> begin(ClusterState state, Predicate<NodeId> hasSession) {
-    complete &= networks.equals(state.networks()); // a network's driver is a plugin of the node
+    complete &= networks.equals(state.networks()); // the plugin filter reads networks' drivers
     networks = state.networks();
-    // Who may have a cluster volume, and why not, also depends on other nodes.
+    // The availability of a cluster volume also depends on other nodes.
     if (volumes != state.volumes() || nodes != state.nodes()) {
       complete &= !groups.values().removeIf(group -> !group.demand.clusterVolumes().isEmpty());
     }
@@ -209,7 +204,7 @@ final class RefusalMemory {
     return changed;
   }
 
-  /** What is known of tasks of this spec, empty if they ask for something else than before. */
+  /** Returns the spec's cached group, or a new one if its demand has changed. */
   Group of(String spec, Demand demand) {
     return groups.compute(
         spec,
@@ -217,12 +212,11 @@ final class RefusalMemory {
             known == null || !known.demand.equals(demand) ? new Group(key, demand) : known);
   }
 
-  /** Whether every task that waits was refused by all nodes that it may run on, and says so. */
+  /** Whether every pending task was refused by all its possible nodes, and shows the reason. */
   boolean isComplete() {
     return complete;
   }
 
-  /** What is remembered of tasks that wait. */
   List<Group> groups() {
     return List.copyOf(groups.values());
   }
@@ -234,10 +228,9 @@ final class RefusalMemory {
   }
 
   /**
-   * The round is over: of the specs that it has checked, only what those were refused is remembered
-   * of which tasks still wait.
+   * Ends a round, and evicts the checked specs that have no pending tasks left.
    *
-   * @param checkedAt specs; empty for all there are
+   * @param checkedAt the specs that were checked; empty if all were
    * @param isComplete whether the round has left no task to be checked again
    */
   void end(Optional<Set<String>> checkedAt, Collection<String> waiting, boolean isComplete) {

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.deciders.schedule;
 
-/** What the task reserves is left on the node. Limits and real load play no part. */
+/** The node has room for the task's reservations. Limits and actual load are ignored. */
 final class ResourceFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView node, Demand demand) {

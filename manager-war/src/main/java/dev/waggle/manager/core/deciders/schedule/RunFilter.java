@@ -13,10 +13,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * What the options of {@link Label#RUN} ask of a node.
+ * The node supports and allows the options of {@link Label#RUN}.
  *
- * @param counted the reason before the number of nodes
- * @param lack what the options need and the node has not
+ * @param counted the reason text, to which the number of nodes is appended
+ * @param lack returns what the node lacks for the options
  */
 public record RunFilter(
     String name, String counted, BiFunction<Node, RunOptions, Optional<String>> lack)
@@ -40,7 +40,7 @@ public record RunFilter(
     }
     List<GenericResource> has = node.description().resources().genericOrEmpty();
     return run.resourceKinds().stream()
-        // Whether it has the kind at all is a matter of resources.
+        // The resource filter checks whether the node has this kind at all.
         .filter(kind -> has.stream().anyMatch(one -> one.resourceKind().equals(kind)))
         .filter(kind -> RunDevice.names(kind, has).isEmpty())
         .findFirst()

@@ -17,18 +17,18 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Binds tasks to nodes, once and for ever. Tasks of one spec form a group; the group whose oldest
- * task has waited longest chooses first. A task for which there is no node says why, and is looked
- * at again when it has changed, or a node answers otherwise than it did.
+ * Assigns tasks to nodes; an assignment is final. Tasks of one spec form a group, and the group
+ * with the oldest task goes first. A task that fits no node gets the reason as its error. It is
+ * retried when it changes, or when a node's filter result does.
  */
 public final class Scheduler implements Decider {
-  /** Attempts of a service that failed on a node make it the last choice for so long. */
+  /** How long a service's failures on a node lower that node's rank. */
   public static final Duration FAILURE_WINDOW = Duration.ofMinutes(5);
 
   /** Message of a task that waits for other services. It is stored, so it never changes. */
   public static final String HELD = "pending start order";
 
-  /** How long the next node is waited for when one has come back. */
+  /** How long to wait for further nodes after one has returned. */
   static final Duration NEXT_NODE = Duration.ofSeconds(5);
 
   private final Predicate<NodeId> hasSession;
@@ -38,11 +38,11 @@ public final class Scheduler implements Decider {
   private final Arrivals arrivals;
 
   /**
-   * A scheduler.
+   * Creates a scheduler.
    *
    * @param hasSession whether the node has a session with this leader in its term
-   * @param isSettled whether the agents had the time to open one: before that the first to come
-   *     would get all that others should share
+   * @param isSettled whether the agents had the time to open one: until then, the first node to
+   *     connect would get all pending tasks
    */
   public Scheduler(Predicate<NodeId> hasSession, Predicate<ClusterState> isSettled) {
     this(hasSession, isSettled, new FailureMemory(), new Arrivals(NEXT_NODE));
@@ -102,7 +102,7 @@ public final class Scheduler implements Decider {
         && HELD.equals(task.status().message().orElse(""));
   }
 
-  /** No agent was told of it, so nobody else can report its end. */
+  /** Marks an unassigned task as shut down. No agent knows it, so none would report its end. */
   private static void end(Draft draft, DecisionContext context, Task task) {
     draft.put(
         Stamps.observed(

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The scheduler's work in one round: what it has put on each node is seen by what comes later. */
+/** One round of the scheduler. Each placement sees the earlier placements of the round. */
 final class SchedulingRound {
   private static final int FEW = 64;
   private static final String ASSIGNED = "scheduler assigned task to node";
@@ -73,22 +73,19 @@ final class SchedulingRound {
     this.arrivals = arrivals;
     this.outcomes = new Outcomes(draft);
     if (draft.isAboutEverything()) {
-      memory.clear(); // the last round may have come to nothing, and refused for what it had placed
+      memory.clear(); // refusals may be based on placements that were never committed
     }
     this.changedNodes = memory.begin(before, hasSession);
   }
 
-  /**
-   * Whether tasks that wait may have another answer than they show, though they have not changed.
-   */
+  /** Whether all pending tasks must be checked, because the cached refusals may be incomplete. */
   boolean mayDiffer() {
     return !memory.isComplete() || draft.isAboutEverything();
   }
 
   /**
-   * The waiting tasks that changed, and those for which a node that changed has another answer than
-   * before. All others were refused by every node, and still are: within a round nothing becomes
-   * free.
+   * Returns the pending tasks that changed, or for which a changed node has a new result. All
+   * others are still refused by every node, since no resources are freed within a round.
    */
   List<Task> due() {
     Table<TaskId, Task> due = Table.empty();
@@ -126,10 +123,10 @@ final class SchedulingRound {
   }
 
   /**
-   * Nothing more is placed in this round.
+   * Ends the round and writes its results.
    *
-   * @param all whether it has checked all tasks that wait
-   * @param hasPlaced whether it was let place tasks
+   * @param all whether all pending tasks were checked
+   * @param hasPlaced whether the round was allowed to place tasks
    */
   void end(boolean all, boolean hasPlaced) {
     write();
@@ -162,7 +159,7 @@ final class SchedulingRound {
     return all;
   }
 
-  /** Lets a task that was made for one node run there, if the node can. */
+  /** Confirms a preassigned task if its node passes the filters. */
   void confirm(WaitingTask task) {
     Optional<Group> found = group(task);
     Optional<NodeView> view = task.task().nodeId().flatMap(this::view);
@@ -219,7 +216,7 @@ final class SchedulingRound {
     }
   }
 
-  /** Spares most services the reading of all pins. */
+  /** A cheap pre-check, so that most services avoid loading all pins. */
   private boolean mayBeTied(Task task) {
     TaskData data = new TaskData(before, task);
     return Features.isEnabled(before, Feature.POLICIES)
@@ -250,7 +247,7 @@ final class SchedulingRound {
     return pinned.orElseThrow();
   }
 
-  /** Returns whether the task is on that node now, or waits for it. */
+  /** Tries the slot's last node. Returns whether the task was assigned to it or waits for it. */
   private boolean placeOnLastNode(WaitingTask task, Group group) {
     LastNode last = new LastNode(before, task.task());
     NodeView view = last.node().flatMap(this::view).orElse(null);
@@ -298,7 +295,7 @@ final class SchedulingRound {
   }
 
   private void placePinned(List<WaitingTask> tasks, Group group) {
-    // Most tasks have their node, and need no ranking of all.
+    // Rank lazily: most pinned tasks have only one possible node.
     Map<Demand, SpreadRanker.Branch> once = new HashMap<>();
     Supplier<SpreadRanker.Branch> ranked = () -> once.computeIfAbsent(group.demand(), this::ranked);
     for (WaitingTask task : tasks) {
@@ -325,7 +322,7 @@ final class SchedulingRound {
             .allMatch(view -> group.ask(view).isPresent());
   }
 
-  /** How many of the tasks, from the first on, now have a node. */
+  /** Assigns the tasks in order until one fits no node. Returns how many were assigned. */
   private int placed(List<WaitingTask> tasks, Group group) {
     SpreadRanker.Branch ranked = ranked(group.demand());
     int placed = 0;
@@ -377,7 +374,7 @@ final class SchedulingRound {
     refuse(task, why);
   }
 
-  /** The task keeps waiting and says why; saying the same again is no change. */
+  /** Leaves the task pending with this error. An unchanged error is not written again. */
   private void refuse(WaitingTask waiting, String why) {
     Task task = waiting.task();
     if (!task.status().err().equals(Optional.of(why))) {

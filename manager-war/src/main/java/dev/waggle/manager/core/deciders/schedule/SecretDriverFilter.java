@@ -7,7 +7,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.RetainedSpec;
 
-/** An older agent does not ask for the value of a secret that has a driver. */
+/** Excludes older agents if a secret has a driver, because they do not fetch its value. */
 final class SecretDriverFilter implements PlacementFilter {
   static boolean isNeeded(ClusterState state, RetainedSpec spec) {
     return spec.taskTemplate().containerOrEmpty().secretsOrEmpty().stream()

@@ -56,12 +56,12 @@ public final class SpreadRanker {
             .toList());
   }
 
-  /** Whether tasks can be spread over it. */
+  /** Whether the spread descriptor names a node or engine label. */
   public static boolean isLabel(String descriptor) {
     return startsWith(descriptor, NODE_LABELS) || startsWith(descriptor, ENGINE_LABELS);
   }
 
-  /** What a node has for the label; nodes without it form a branch of their own. */
+  /** Returns a function that reads the label. Nodes without it form a branch of their own. */
   private static Function<Node, String> valueOf(String descriptor) {
     return startsWith(descriptor, NODE_LABELS)
         ? node -> label(node.spec().labelsOrEmpty(), descriptor, NODE_LABELS)
@@ -77,7 +77,7 @@ public final class SpreadRanker {
         && descriptor.regionMatches(true, 0, prefix, 0, prefix.length());
   }
 
-  /** A part of the tree; one that could not place a task will not place another of the group. */
+  /** A subtree. Once it fails to place a task, it is skipped for the rest of the group. */
   abstract static sealed class Branch permits Leaf, Fork {
     static final Comparator<Branch> FEWEST_TASKS =
         Comparator.<Branch>comparingLong(branch -> branch.tasks)

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * No network of the task has addresses that the node's host needs for itself: those of its engine's
- * networks, and in local mode or with an older version those of all its routes.
+ * None of the task's networks overlaps a subnet that the host uses. That means its engine's
+ * networks or, in local mode or with an older version, all of its routes.
  */
 final class SubnetFilter implements PlacementFilter {
   @Override

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /** A port that a task takes on its own node. */
 record TakenPort(PortProtocol protocol, long number) {
 
-  /** The ports published in host mode under a chosen number. */
+  /** Returns the host-mode ports that have a fixed published number. */
   static Set<TakenPort> of(EndpointSpec endpoint) {
     return endpoint.portsOrEmpty().stream()
         .filter(port -> port.publishModeOrDefault() == PublishMode.HOST)

@@ -3,10 +3,7 @@ package dev.waggle.manager.core.deciders.schedule;
 import dev.waggle.manager.core.state.Overlay;
 import java.util.stream.Collectors;
 
-/**
- * An encrypted network needs the node's tunnel, but in local mode, where nothing leaves the
- * machine.
- */
+/** An encrypted network needs WireGuard on the node, except in single-machine local mode. */
 final class TunnelFilter implements PlacementFilter {
   @Override
   public boolean accepts(NodeView view, Demand demand) {

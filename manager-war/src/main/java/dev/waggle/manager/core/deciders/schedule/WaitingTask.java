@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A task that no agent was told of yet, with all that its turn depends on at hand: of 100,000 tasks
- * none is in a cache, so each is checked once for it.
+ * An unassigned task with its sort keys copied out. With 100,000 tasks each access to one is a CPU
+ * cache miss, so each is read only once.
  *
- * @param position among all that wait, in the order of their ids
- * @param origin the same for all tasks of one spec
+ * @param position its index among the unassigned tasks, in id order
+ * @param origin the key by which tasks are grouped
  */
 record WaitingTask(
     Task task, int position, long createdAtMillis, long slot, Turn turn, Origin origin) {
 
   /**
-   * The order of groups, by their first tasks. Between equals the service decides and not the
-   * task's random id, so that a forecast can tell where the tasks of a drained node go.
+   * The order of groups, by their first tasks. Ties are broken by service, not by the task's random
+   * id, so that a forecast can tell where the tasks of a drained node go.
    */
   static final Comparator<WaitingTask> FIRST_OF_GROUP =
       Comparator.comparing((WaitingTask first) -> !first.isOwed())
@@ -29,11 +29,11 @@ record WaitingTask(
           .thenComparingLong(WaitingTask::slot)
           .thenComparing(first -> first.origin.service.map(ServiceId::value).orElse(""));
 
-  /** What is to be done with it. */
+  /** The scheduler's action for the task. */
   enum Turn {
-    /** Nobody wants it any more, and no agent can report its end. */
+    /** Mark the task as shut down: it should stop, and no agent can report its end. */
     END,
-    /** It was made for one node. */
+    /** Check the task's preassigned node. */
     CONFIRM,
     PLACE,
     NOTHING;
@@ -50,22 +50,18 @@ record WaitingTask(
     }
   }
 
-  /**
-   * Names a spec, without a look-up for each of its tasks.
-   *
-   * @param claim on what becomes free
-   */
+  /** A group key: identifies a spec without looking it up, and the tasks' priority. */
   record Origin(Optional<ServiceId> service, long specVersion, Claim claim) {
     private static Origin of(Task task) {
       return new Origin(task.serviceId(), task.bookkeeping().specVersion(), Claim.of(task));
     }
   }
 
-  /** Who has a right to what becomes free, the strongest first. */
+  /** A task's priority for freed resources, highest first. */
   enum Claim {
-    /** An update has stopped another task for this one: what that leaves is its own. */
+    /** An update stopped another task for this one, which gets the freed resources first. */
     OWED,
-    /** Others of its spec that are new come with it, but for when nodes come back one by one. */
+    /** The task was refused before. Ranks like a new one, but {@link Arrivals} may delay it. */
     WAITED,
     NEW;
 
@@ -78,11 +74,7 @@ record WaitingTask(
     }
   }
 
-  /**
-   * The tasks in the order in which they get their turn.
-   *
-   * @param byId in the order of their ids
-   */
+  /** Sorts the tasks, given in id order, into scheduling order. */
   static List<WaitingTask> longestFirst(List<Task> byId) {
     List<WaitingTask> waiting = new ArrayList<>(byId.size());
     for (Task task : byId) {

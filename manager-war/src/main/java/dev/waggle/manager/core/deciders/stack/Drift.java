@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How a stack's services differ from its newest revision. It is shown, and never mended. */
+/** How a stack's services differ from its newest revision. Drift is reported, never corrected. */
 public final class Drift {
   private Drift() {}
 
@@ -43,7 +43,7 @@ public final class Drift {
         .toList();
   }
 
-  /** Without the services that went back by themselves when the revision failed. */
+  /** Returns the drift, except services that rolled back automatically in a failed revision. */
   public static List<Change> byOthers(Stack stack, StackRevision revision) {
     return of(stack, revision).stream()
         .filter(
@@ -62,7 +62,7 @@ public final class Drift {
     return stored.equals(running) ? List.of() : StackFields.coarse(stored, running);
   }
 
-  /** For the client that has just written the service by Docker's API. */
+  /** Returns a drift warning for a client that has updated the service through Docker's API. */
   public static List<String> warning(ClusterState state, Service service) {
     if (service.stack().isEmpty()) {
       return List.of();

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What is kept of removed stacks. Their data stays, so the same files must mean the same again. */
+/** Remembers how removed stacks were interpreted, so that a redeploy finds the same data. */
 final class RemovedStacks {
   static final int MAX_STACKS = 200;
 
-  /** They are part of the cluster object, which each change of it writes whole. */
+  /** Bounds the list's size: it is in the cluster object, which every change writes whole. */
   private static final int MAX_CHARACTERS = 200_000;
 
   private RemovedStacks() {}
@@ -39,7 +39,7 @@ final class RemovedStacks {
                         cluster.bookkeeping().withRemovedStacks(Optional.of(all)))));
   }
 
-  /** Docker's stacks have no revisions and go service by service: one with data marks its stack. */
+  /** Remembers a stack that Docker deployed when one of its services with data is removed. */
   static void addDockers(Draft draft) {
     draft.dirtyServices().stream()
         .filter(id -> !draft.state().services().contains(id))

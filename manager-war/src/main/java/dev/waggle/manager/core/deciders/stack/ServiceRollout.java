@@ -38,13 +38,13 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * How far a service is on the way to its own spec. Viewers read the texts.
+ * A service's progress towards its current spec. The texts must be safe for viewers.
  *
- * @param sinceMillis only failures from then on count against a slot that is still tried
+ * @param sinceMillis only failures since this time count against a slot that is still restarting
  */
 public record ServiceRollout(ClusterState state, Service service, long sinceMillis) {
 
-  /** A task from before the revision may be in a crash loop, too. It is watched only briefly. */
+  /** The longest time that a task from before the revision is watched for a crash loop. */
   private static final long OLD_TASK_MILLIS = 10_000;
 
   private static final Comparator<Task> BY_AGE =
@@ -65,7 +65,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             ? JobProgress.openNodes(state, service).size()
             : service.spec().modeOrDefault().wantedTasks();
     long ready = Math.min(wanted, slots.stream().filter(this::isReady).count());
-    // An update stays paused for ever, also if its last task came up at the second attempt.
+    // Paused alone is no failure: the status stays even if the task came up on a retry.
     if (UpdateFailure.hasPaused(service) && (ready < wanted || !isCalm())) {
       return part(Rollout.FAILED, ready, wanted, updateMessage());
     }
@@ -101,7 +101,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
         .orElseGet(() -> part(Rollout.PROGRESSING, ready, wanted, waiting(slots).orElse("")));
   }
 
-  /** A service that keeps failing has not converged in the moments in which its tasks run. */
+  /** Reports a crash loop. A looping service has not converged, even while its tasks run. */
   private Optional<Part> looping(Collection<List<Task>> slots, long ready, long wanted) {
     List<Task> tasks =
         slots.stream()
@@ -124,12 +124,12 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     if (allRun && !inRollout) {
       return Optional.of(part(Rollout.PROGRESSING, ready, wanted, text + Part.RUNS_AGAIN));
     }
-    // A rollout does not wait for the end of a loop from before it.
+    // A rollout does not wait for the end of a crash loop that began before it.
     boolean passes = allRun && newest.bookkeeping().createdAtMillis() < sinceMillis;
     return Optional.of(part(passes ? Rollout.CONVERGED : Rollout.PROGRESSING, ready, wanted, text));
   }
 
-  /** A rollout counts only its own failures, and only those count against a task that runs. */
+  /** A rollout counts only failures since it began. Outside one, a running slot never fails. */
   private boolean hasFailedTooOften(List<Task> slot, boolean inRollout) {
     long count = CrashLoop.of(state, slot.get(slot.size() - 1)).map(Failures::count).orElse(0L);
     return isReady(slot)
@@ -145,9 +145,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
             .isEmpty();
   }
 
-  /**
-   * A global service without a node is fine, unless this deploy took its nodes, or they are Down.
-   */
+  /** Judges a global service without nodes: fine, unless this deploy or Down nodes caused it. */
   private Part withoutNodes() {
     List<String> down =
         ConstraintParser.parseAll(
@@ -196,7 +194,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
         .orElse("");
   }
 
-  /** When the last new task will have run as long as an update would watch it. */
+  /** Returns when all running tasks will have survived the monitor period. */
   long steadyAtMillis() {
     long monitor = UpdateRules.of(service).monitorMillis();
     return state.tasksOf(service.id()).stream()
@@ -217,7 +215,7 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
         .orElse(0);
   }
 
-  /** The attempts with the current spec, oldest first. */
+  /** Returns each slot's tasks with the current spec, oldest first. */
   private Collection<List<Task>> slots() {
     Set<NodeId> open =
         Place.isOnNodes(service) ? Set.copyOf(JobProgress.openNodes(state, service)) : Set.of();
@@ -270,7 +268,10 @@ public record ServiceRollout(ClusterState state, Service service, long sinceMill
     return RestartRule.hasEndedByItself(task) && !DesiredState.isReached(task) && !isDone(task);
   }
 
-  /** A slot has failed if it is given up, or after three attempts. A job may ask for more. */
+  /**
+   * Returns the task that fails the slot: no restart is left, or three attempts have failed. A job
+   * may allow more attempts.
+   */
   private Optional<Task> failure(List<Task> slot) {
     Task last = slot.get(slot.size() - 1);
     if (!DesiredState.isWanted(last)

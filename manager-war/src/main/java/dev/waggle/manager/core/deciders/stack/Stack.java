@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /** The objects that carry a stack's label, and its revisions. */
 public record Stack(ClusterState state, String name) {
-  /** The stack, which need not exist. */
+  /** Returns the stack if the name is valid. The stack need not exist. */
   public static Verdict<Stack> named(ClusterState state, String name) {
     return StackName.fault(name)
         .map(why -> Verdict.<Stack>refused(Rejection.badParameter(why)))
@@ -53,7 +53,7 @@ public record Stack(ClusterState state, String name) {
         : Verdict.accepted(new Stack(state, name));
   }
 
-  /** In the order of their names. */
+  /** Returns the stack's services, sorted by name. */
   public List<Service> services() {
     return state.servicesOfStack(name).stream()
         .sorted(Comparator.comparing(Service::name))
@@ -70,7 +70,7 @@ public record Stack(ClusterState state, String name) {
     return name.equals(labels.get(Labels.STACK));
   }
 
-  /** Newest first. */
+  /** Returns the stack's revisions, newest first. */
   public List<StackRevision> revisions() {
     return state.revisionsOf(name);
   }
@@ -97,9 +97,7 @@ public record Stack(ClusterState state, String name) {
                             .formatted(name, number, name))));
   }
 
-  /**
-   * A stack without revisions is new or was removed, or {@code docker stack deploy} has made it.
-   */
+  /** Returns the stack's dialect. An existing stack without revisions was deployed by Docker. */
   public Dialect dialect() {
     return newest()
         .map(revision -> revision.summary().dialect())
@@ -118,7 +116,7 @@ public record Stack(ClusterState state, String name) {
         .orElse(StackMemory.NONE);
   }
 
-  /** An older version has stored none: then all its binds may be relative to its directory. */
+  /** Returns the revision's memory. If an older version stored none, assumes relative binds. */
   public static StackMemory memoryOf(StackRevision revision) {
     return revision
         .memory()
@@ -146,7 +144,7 @@ public record Stack(ClusterState state, String name) {
     return !state.hasStack(name) && removed().isEmpty();
   }
 
-  /** Those of a deploy in that dialect that asks for none. */
+  /** Returns the rules version for a deploy in this dialect without {@code --rules}. */
   public int rules(Dialect dialect) {
 
     // The only manager runs this code, though it may not have reported its version yet.
@@ -164,12 +162,12 @@ public record Stack(ClusterState state, String name) {
         : memory().rules();
   }
 
-  /** A service's name as its file has it. */
+  /** Returns a service's name without the stack prefix, as in the Compose file. */
   public String shortName(String service) {
     return StackName.shortName(name, service);
   }
 
-  /** What runs. */
+  /** Returns the stack's deployed services, networks, secrets and configs. */
   public StackContent content() {
     List<StackContent.Owned> payloads =
         Stream.concat(owned(state.secrets()), owned(state.configs())).toList();
@@ -209,7 +207,7 @@ public record Stack(ClusterState state, String name) {
         .sorted(Comparator.comparing(StackContent.Owned::name));
   }
 
-  /** The spec as a file would say it: the count that the autoscaler has chosen is no part of it. */
+  /** Returns the spec as a file would declare it, without the autoscaler's replica count. */
   ServiceSpec declared(Service service) {
     ServiceSpec spec = withNames(service.spec());
     return service
@@ -219,7 +217,7 @@ public record Stack(ClusterState state, String name) {
         .orElse(spec);
   }
 
-  /** The spec with its networks by name. */
+  /** Replaces the network ids in the spec by names. */
   public ServiceSpec withNames(ServiceSpec spec) {
     return spec.withTaskTemplate(
         spec.taskTemplate()

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class StackFields {
   private static final int MOST = 50;
 
-  /** By the path that {@link SpecDifference} gives. */
+  /** Extracts the entries of each list or map field, by the field's name. */
   private static final Map<String, Function<ServiceSpec, Map<String, ?>>> ENTRIES =
       Map.of(
           "Labels", ServiceSpec::labelsOrEmpty,
@@ -53,7 +53,7 @@ public final class StackFields {
 
   private StackFields() {}
 
-  /** Without the keys of entries: viewers do not see the names of variables. */
+  /** Compares without naming entries, because viewers must not see the names of variables. */
   static List<Field> coarse(ServiceSpec before, ServiceSpec after) {
     return differing(comparable(before), comparable(after));
   }
@@ -77,7 +77,7 @@ public final class StackFields {
             .toList();
   }
 
-  /** What a new service is, at a glance. */
+  /** Summarizes a new service: its image, and its replicas or mode. */
   public static List<Field> ofNew(ServiceSpec spec) {
     return List.of(
         new Field("Image", Action.CREATE, Optional.empty(), container(spec).image()),
@@ -102,7 +102,7 @@ public final class StackFields {
     return fields.stream().anyMatch(field -> !field.name().equals("Replicas"));
   }
 
-  /** A restart is no difference. The platforms and the image's label follow from the image. */
+  /** Normalizes a spec. Drops ForceUpdate, and the platforms and label derived from the image. */
   private static ServiceSpec comparable(ServiceSpec spec) {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     labels.remove(Labels.STACK_IMAGE);

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Notes that a stack's newest revision has converged, and removes the revisions with the stack's
- * last service: they hold its passwords.
+ * Marks a stack's newest revision as converged. Removes the revisions together with the stack's
+ * last service, because they may contain passwords.
  */
 public final class StackKeeper implements Decider {
-  /** A check costs as much as the stack has tasks, so not each report gets one. */
+  /** Minimum delay before a check. A check reads all of the stack's tasks, so it is batched. */
   private static final long PAUSE_MILLIS = 500;
 
   private static final long TASKS_PER_MILLI = 10;

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public final class StackReport {
   private StackReport() {}
 
-  /** It has converged only when {@link StackKeeper} has seen its tasks stay up. */
+  /** Returns the status. It is CONVERGED only after {@link StackKeeper} saw the tasks stay up. */
   public static StackStatus status(Stack stack) {
     List<Change> drift = stack.newest().map(newest -> Drift.of(stack, newest)).orElse(List.of());
     List<Part> parts =
@@ -41,7 +41,7 @@ public final class StackReport {
         drift);
   }
 
-  /** Newest first. */
+  /** Returns the summaries of the stack's revisions, newest first. */
   public static List<RevisionSummary> history(Stack stack) {
     return stack.revisions().stream()
         .map(StackRevision::summary)
@@ -54,7 +54,7 @@ public final class StackReport {
         .toList();
   }
 
-  /** Each service against its own spec. */
+  /** Returns each service's progress towards its own spec, regardless of revisions. */
   public static List<Part> running(Stack stack) {
     return stack.services().stream().map(service -> rollout(stack, service).part()).toList();
   }
@@ -90,7 +90,7 @@ public final class StackReport {
         .toList();
   }
 
-  /** The revision will never converge, however well the service runs. */
+  /** Fails a service that drifted during the rollout: the revision can no longer converge. */
   private static Part departed(Stack stack, String name) {
     Service service = stack.service(name).orElse(null);
     if (service == null) {

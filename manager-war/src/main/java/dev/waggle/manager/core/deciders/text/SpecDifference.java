@@ -22,7 +22,7 @@ public final class SpecDifference {
   public static final String RESTART = "Restart";
   public static final String AVAILABILITY = "Availability";
 
-  /** Short names, by the API's path; the texts that are shown are among them. */
+  /** Short field names, by API path. Only these fields may show text values. */
   private static final Map<String, String> WELL_KNOWN =
       Map.of(
           "Mode.Replicated.Replicas", REPLICAS,
@@ -34,7 +34,7 @@ public final class SpecDifference {
   private final UnaryOperator<String> apiName;
   private final List<Field> fields = new ArrayList<>();
 
-  /** A field that differs; it has neither value if they are hidden. */
+  /** A field that differs. Both values are empty if they are hidden. */
   public record Field(String name, Optional<String> from, Optional<String> to) {}
 
   private SpecDifference(UnaryOperator<String> apiName) {
@@ -42,7 +42,7 @@ public final class SpecDifference {
   }
 
   /**
-   * The fields, in the order of the spec.
+   * Returns the differing fields, in the order of the spec.
    *
    * @param apiName the API's name of a record component
    */

@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Engines and templates quote what they could not use, and that may be a password. */
+/** Redacts task errors. Engines and templates quote rejected values, which may be passwords. */
 public final class TaskErrors {
   private static final String STACK = "com.docker.stack.namespace";
   private static final String MORE = "…";
@@ -32,7 +32,7 @@ public final class TaskErrors {
   /** Shorter values, such as {@code true} or a port, are in errors by chance. */
   private static final int SHORTEST_HIDDEN = 6;
 
-  /** How the errors of a spec's templates begin. */
+  /** Matches the start of a template expansion error. */
   private static final Pattern TEMPLATE =
       Pattern.compile("expanding (env|mounts(?= failed)|hostname(?= failed))");
 
@@ -42,7 +42,7 @@ public final class TaskErrors {
   private static final Pattern SPACES = Pattern.compile(" +");
   private static final Pattern ACTION = Pattern.compile("(?s)\\{\\{.*?(?:}}|$)");
 
-  /** A string as Go quotes it. A row may be cut before its end. */
+  /** Matches a Go-quoted string, even if truncation removed its closing quote. */
   private static final Pattern QUOTED = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.?)*+(?:\"|$)");
 
   /** Go's {@code exec: "x": stat x: no such file} repeats the command without quotes. */
@@ -50,12 +50,12 @@ public final class TaskErrors {
 
   private static final Pattern ANY_VALUE = Pattern.compile("(?<=\\S)" + Credentials.VALUE);
 
-  /** So much of a value proves that it is quoted, also where the error is cut before its end. */
+  /** A prefix of this length identifies a value, even in a truncated error. */
   private static final int BEGINNING = 16;
 
   private TaskErrors() {}
 
-  /** The message of a row of this type. That of a service may end in the error of a task. */
+  /** Redacts a message by row type. A service's message may end with a task's error. */
   public static String unquoted(String type, String message) {
     return switch (type) {
       case "task" -> unquoted(message);
@@ -65,7 +65,7 @@ public final class TaskErrors {
   }
 
   /**
-   * A task's message without all that may be a value: quoted strings, what follows an equals sign,
+   * Removes all possible values from a task's message: quoted strings, what follows an equals sign,
    * and mount options. It needs no spec, so it also cleans what earlier versions have recorded. A
    * second call changes nothing.
    */
@@ -81,8 +81,8 @@ public final class TaskErrors {
   }
 
   /**
-   * A template's error has its text escaped, and parts of it: no search would find those. Nor would
-   * it find what a secret driver quotes.
+   * Replaces the errors of templates and secret drivers with generic texts. They may quote escaped,
+   * partial or unknown values, which a search cannot find.
    */
   public static String withoutTemplates(String message) {
     String text = PayloadErrors.withoutContent(SecretValue.withoutPluginWords(message));
@@ -98,8 +98,8 @@ public final class TaskErrors {
   }
 
   /**
-   * Whether the text lacks what each pattern needs. Most messages do, and the patterns would take a
-   * fifth of the time to replay a log.
+   * Whether no pattern can match, as for most messages. Without this shortcut, the patterns take a
+   * fifth of the time of a log replay.
    */
   private static boolean isPlain(String text) {
     return !text.contains("\"")
@@ -108,13 +108,13 @@ public final class TaskErrors {
         && !text.contains(", data: ");
   }
 
-  /** The task's error for viewers, to be stored where it outlasts the task and its spec. */
+  /** Returns the task's error, redacted for viewers, for storage beyond the task's lifetime. */
   public static String toKeep(ClusterState state, Task failed) {
     String err = CheckOutput.without(failed.status().err().orElse(""));
     return unquoted(state.specWithDefaultsOf(failed).map(spec -> hidden(err, spec)).orElse(err));
   }
 
-  /** The leader words a held task's error. The dependency is a label's value, but no secret. */
+  /** Redacts the error, unless Waggle itself wrote it about a dependency or pinned data. */
   public static String hidden(Task task, String error, RetainedSpec spec) {
     // These texts name only services, nodes and data, and their commands must stay whole.
     boolean isOwn =
@@ -140,7 +140,7 @@ public final class TaskErrors {
         .replaceAll(quoted -> mayBeOfAValue(quoted.group(), values) ? '"' + MORE + '"' : "$0");
   }
 
-  /** No search would find a value that the engine has escaped, or taken apart. */
+  /** Whether the quoted text may be an escaped or partial value, which a search would miss. */
   private static boolean mayBeOfAValue(String quoted, List<String> values) {
     String inner = quoted.replace("\"", "");
     return inner.contains("\\")
@@ -148,8 +148,8 @@ public final class TaskErrors {
   }
 
   /**
-   * A health check may print a secret, and the task outlives that secret: no search could find it.
-   * A long output has lost its beginning, maybe in the middle of a value.
+   * Redacts health check output. It is dropped if the task has secrets or configs: they may be gone
+   * by now, so they cannot be searched for. Truncated output may start in the middle of a value.
    */
   private static String withSafeOutput(String error, RetainedSpec spec, List<String> values) {
     String output = CheckOutput.of(error);
@@ -189,7 +189,7 @@ public final class TaskErrors {
     return left.append(text, from, text.length()).toString();
   }
 
-  /** The longest first. */
+  /** Returns the spec's values that must be hidden, longest first. */
   private static List<String> values(RetainedSpec spec) {
     ContainerSpec container = spec.taskTemplate().containerOrEmpty();
     List<String> words =
@@ -210,7 +210,7 @@ public final class TaskErrors {
         // The engine gets a template expanded, and the leader stores each error as one line.
         .flatMap(value -> Stream.concat(Stream.of(value), ACTION.splitAsStream(value)).distinct())
         .map(Printable::line)
-        // A check's output has one space for many.
+        // Runs of spaces are collapsed in a health check's output.
         .flatMap(
             value -> Stream.of(value, SPACES.matcher(value).replaceAll(" ").strip()).distinct())
         .filter(value -> value.length() >= SHORTEST_HIDDEN)
@@ -220,7 +220,7 @@ public final class TaskErrors {
         .toList();
   }
 
-  /** An engine takes an option like {@code o=user=a,password=b} apart. */
+  /** Returns driver options and their parts: the engine splits {@code o=user=a,password=b}. */
   private static Stream<String> driverOptions(TaskSpec task) {
     Stream<Driver> ofVolumes =
         task.containerOrEmpty().mountsOrEmpty().stream()

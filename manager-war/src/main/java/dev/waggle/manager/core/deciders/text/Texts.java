@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Users' texts as views show them: short, and without what a viewer must not read. */
+/** Truncates and redacts user-supplied texts for the console's views. */
 public final class Texts {
   static final int LONGEST = 200;
 
-  /** The reason stands at the end, behind an image's digest or in a health check's output. */
+  /** Errors may be longer: the cause comes last, after a digest or in health check output. */
   private static final int LONGEST_ERROR = 600;
 
   public static final String STACK = "com.docker.stack.namespace";
@@ -38,15 +38,12 @@ public final class Texts {
     return text.endsWith(".") || text.endsWith(Printable.MORE) ? text : text + ".";
   }
 
-  /** The one label whose value is shown. */
+  /** Returns the stack's name, the only label value that is shown. */
   public static Optional<String> stack(Map<String, String> labels) {
     return Optional.ofNullable(labels.get(STACK)).filter(name -> !name.isEmpty()).map(Texts::cut);
   }
 
-  /**
-   * The key of a variable or label. {@code NAME:value}, written for {@code NAME=value}, has its
-   * value in the key.
-   */
+  /** Cuts a key at a colon or space: a mistyped {@code NAME:value} has its value in the key. */
   public static String key(String key) {
     return VALUE_IN_KEY.matcher(key).replaceFirst(Printable.MORE);
   }
@@ -56,7 +53,7 @@ public final class Texts {
     return names.distinct().sorted().limit(most).map(Texts::cut).toList();
   }
 
-  /** Without its digest, unless nothing else names it. */
+  /** Returns the image without its digest, unless the digest is its only name. */
   public static String image(TaskSpec task) {
     String image = task.containerOrEmpty().imageOrEmpty();
     int digest = image.indexOf('@');
@@ -67,7 +64,7 @@ public final class Texts {
     return cut(node.displayName());
   }
 
-  /** A task's error, without what it quotes of the spec. */
+  /** Returns a task's error with the spec's values redacted. */
   public static Optional<String> error(ClusterState state, Task task) {
     return task.status()
         .err()
@@ -81,7 +78,7 @@ public final class Texts {
         .map(text -> Printable.cut(ExitWords.plain(text), LONGEST_ERROR));
   }
 
-  /** The error of the task before it. */
+  /** Returns the error of the task's failed predecessor. */
   public static Optional<String> inheritedError(Task task) {
     return task.bookkeeping()
         .failures()

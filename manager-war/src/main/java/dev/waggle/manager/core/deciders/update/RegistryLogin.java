@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Registry credentials, as a client sent them, and the spec whose image they were for. Tokens
- * expire, so a service that goes back takes the newest that suit its image.
+ * expire, so a rollback uses the newest credentials that suit its image.
  */
 public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   private static final Pattern USER = Pattern.compile("(?i)\"username\"\\s*+:\\s*+\"([^\"]*+)");
@@ -29,7 +29,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
   /** What separates the parts of an image's name, also in a URL. */
   private static final Pattern BETWEEN_WORDS = Pattern.compile("%\\p{XDigit}{2}|[^\\w.-]");
 
-  /** The same as {@link #forPrevious}, unless the registry has just refused the newest. */
+  /** Like {@link #forPrevious}, but uses the older credentials if the newest were refused. */
   static Optional<String> forPreviousAfter(Task failed, Service service) {
     boolean refused = failed.status().err().filter(RegistryLogin::isRefusal).isPresent();
     return previous(service)
@@ -38,7 +38,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
         .or(() -> forPrevious(service));
   }
 
-  /** The engine repeats the image's name, whole and in parts, and that may have any word. */
+  /** Whether a pull was denied. Ignores the words of the image's name, which the error quotes. */
   private static boolean isRefusal(String err) {
     Matcher pull = PULL_FAILED.matcher(err);
     if (!pull.matches()) {
@@ -69,7 +69,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
         .auth();
   }
 
-  /** The service's credentials for the registry of that spec. They go to no other. */
+  /** Returns the service's credentials for that spec's registry, never those for another. */
   public static Optional<String> forRegistryOf(Service service, ServiceSpec next) {
     return Stream.concat(Stream.of(current(service)), previous(service).stream())
         .filter(login -> login.hasRegistryOf(next))
@@ -111,7 +111,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
     return ImageReference.repository(image).orElse(image);
   }
 
-  /** A client that is not logged in sends an object without a secret. */
+  /** Whether credentials are present. A logged-out client sends an object without a secret. */
   private boolean isLoggedIn() {
     String json = decoded();
     return auth.filter(text -> !text.isBlank()).isPresent()
@@ -122,7 +122,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
     return USER.matcher(decoded()).results().findFirst().map(found -> found.group(1));
   }
 
-  /** Empty for what is not Base64: the engine will judge that. */
+  /** Decodes the credentials. Returns "" for invalid Base64, which is left to the engine. */
   private String decoded() {
     try {
       return new String(RegistryAuth.decode(auth.orElse("")), UTF_8);

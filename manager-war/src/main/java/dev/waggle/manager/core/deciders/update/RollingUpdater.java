@@ -24,10 +24,10 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
- * Replaces the tasks of changed services, a few slots at a time, watches the new ones, and pauses
- * or goes back when too many fail. A run begins with the command that changes the spec and ends
- * completed or paused; all that it knows is in the state. A task that cannot be placed or whose
- * node is lost is waited for, without a limit; it says itself what it lacks.
+ * Replaces the tasks of changed services a few slots at a time, monitors the new tasks, and pauses
+ * or rolls back when too many fail. An update run starts when the spec changes and ends completed
+ * or paused; all its progress is in the state. It waits indefinitely for a task that cannot be
+ * scheduled or whose node is lost; the task's status gives the reason.
  */
 public final class RollingUpdater implements Decider {
   private final ReplicatedOrchestrator replicated = new ReplicatedOrchestrator();
@@ -54,8 +54,7 @@ public final class RollingUpdater implements Decider {
   private void advance(Draft draft, DecisionContext context, Service service) {
     if (service.bookkeeping().updateRun().isPresent()
         || (service.spec().isGlobal() && !draft.changedNodes().isEmpty())) {
-      draft.markDirty(
-          service.id()); // a run ranks and counts all slots, and a node may have missed one
+      draft.markDirty(service.id()); // a run needs all slots, and a node may have missed an update
     }
     note(draft, context, service);
     List<SlotUpdate> crowded = SlotUpdate.crowded(draft, service);
@@ -95,9 +94,9 @@ public final class RollingUpdater implements Decider {
         .forEach(draft::put);
   }
 
-  // A slot whose task of an overtaken run has shown nothing yet is in the air already; it counts
-  // for this run, or a failure there would be nobody's. One that had two tasks a moment ago counts
-  // although none may be left to replace: to stop one of them is an update, as in Docker.
+  // Undecided tasks of a superseded run are adopted, or no run would count their failures. A slot
+  // that just had two tasks counts even if none needs replacing: as in Docker, stopping one of them
+  // is an update.
   private void begin(
       Draft draft,
       DecisionContext context,
@@ -163,7 +162,7 @@ public final class RollingUpdater implements Decider {
     }
   }
 
-  /** The orchestrators have had their turn in this round, before the spec went back. */
+  /** Runs the orchestrator again: it ran earlier in this round, before the rollback. */
   private void reconcile(Draft draft, DecisionContext context, Service service) {
     if (service.spec().isGlobal()) {
       global.reconcile(draft, context, service);
@@ -200,10 +199,7 @@ public final class RollingUpdater implements Decider {
         .withUpdatedAt(context.wallClock());
   }
 
-  /**
-   * When, in cluster time, a decision about the service could differ though nothing has changed;
-   * empty if no update is under way.
-   */
+  /** Returns the deadlines of the service's update in cluster time; empty without an update. */
   public static LongStream instants(ClusterState state, Service service) {
     Optional<Trials> trials =
         service.bookkeeping().updateRun().map(run -> Trials.of(state, service, run));

@@ -22,12 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an update does to one slot of a service, or to the task of a global one on a node. A task is
- * clean if it is what the service's spec asks for.
+ * Updates one slot of a service, or one node of a global service. A task is <em>clean</em> if it
+ * matches the service's spec.
  *
- * @param standing the tasks that stand for the slot: those that are wanted, or else the newest,
- *     which ended and may not be restarted
- * @param attempts all its tasks
+ * @param standing the slot's current tasks: those desired to run, or else the newest, which ended
+ *     and may not be restarted
+ * @param attempts all tasks of the slot
  */
 record SlotUpdate(
     ClusterState state, Service service, Place place, List<Task> standing, List<Task> attempts) {
@@ -37,8 +37,8 @@ record SlotUpdate(
           .thenComparing(Task::id);
 
   /**
-   * The slots in which a task is wanted beside another, or beside a newer one that is done. Also on
-   * nodes that take no update now. A move ends by its own rules.
+   * Returns the slots with an active task beside another, or beside a newer completed one. Includes
+   * nodes that the update skips, but not slots with a move in progress.
    */
   static List<SlotUpdate> crowded(Draft draft, Service service) {
     ClusterState state = draft.state();
@@ -50,7 +50,7 @@ record SlotUpdate(
         .toList();
   }
 
-  /** The slots through which an update of the service goes. */
+  /** Returns the slots that an update of the service visits. */
   static List<SlotUpdate> of(Draft draft, DecisionContext context, Service service) {
     ClusterState state = draft.state();
     Map<Place, List<Task>> all = Place.group(service, state.tasksOf(service.id()));
@@ -76,7 +76,7 @@ record SlotUpdate(
         .toList();
   }
 
-  /** Whether the newest task is clean, has completed, and was meant to. */
+  /** Whether the newest task is clean and has completed as intended. */
   private boolean isDone() {
     return attempts.stream()
         .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()))
@@ -84,19 +84,19 @@ record SlotUpdate(
         .isPresent();
   }
 
-  /** Whether no task of the slot is what the spec asks for. */
+  /** Whether none of the slot's current tasks matches the spec. */
   boolean isDirty() {
     return standing.stream().allMatch(this::isDirty);
   }
 
-  /** Whether the run has had its turn with this slot; it does not try twice. */
+  /** Whether the run has already updated this slot. It never tries twice. */
   boolean isTried(UpdateRun run) {
     return attempts.stream().anyMatch(task -> Trials.isIn(run, task));
   }
 
   /**
-   * Which slot is taken sooner: those that do not run, since nothing is lost there, and first those
-   * that have a node; then those that run; last those that run where the new task may not.
+   * Returns the update order, lowest first: not running but assigned; unassigned; running; running
+   * on a node that cannot take the new task. Replacing idle slots first costs no capacity.
    */
   int rank() {
     if (standing.stream().noneMatch(task -> task.state() == TaskState.RUNNING)) {
@@ -108,9 +108,8 @@ record SlotUpdate(
   }
 
   /**
-   * Leaves one task in the slot: a clean one that runs, else the best that there is. Until the
-   * clean one runs or is done, an earlier one may run beside it, unless the run takes the slot
-   * anew.
+   * Reduces the slot to its best clean task. Until that task runs or completes, one outdated task
+   * may keep serving, unless the run must start the slot over.
    */
   void settle(Draft draft, DecisionContext context) {
     Optional<Task> next = wanted().stream().filter(t -> !isDirty(t)).max(RUNNING_THEN_NEW);
@@ -126,9 +125,9 @@ record SlotUpdate(
   }
 
   /**
-   * Whether a clean task that does not run beside an earlier one must give way, so that the slot is
-   * dirty and has its turn in the run. With stop-first it may wait for what the earlier one holds,
-   * such as a port. And a restart after an earlier run's failure would be watched by nobody.
+   * Whether a clean task that is not yet running must be stopped, so that the run updates the slot
+   * afresh. With stop-first, it may be waiting for a resource of the old task, such as a port. And
+   * if it is a restart from an earlier run, no run would monitor it.
    */
   private boolean isLeftOver(Task clean) {
     return service
@@ -141,7 +140,7 @@ record SlotUpdate(
         .isPresent();
   }
 
-  /** A slot that failed before must not pause a change of the replicas, or roll it back. */
+  /** Whether only the replica count changed. An earlier failure must not pause or undo that. */
   private boolean isScaled() {
     return service
         .previousSpec()
@@ -151,14 +150,14 @@ record SlotUpdate(
         .isPresent();
   }
 
-  /** The earlier task that goes on while its successor starts. */
+  /** Returns the old task that keeps running while its replacement starts, if any. */
   private Optional<Task> overlapping(UpdateRules rules) {
     return rules.isStartFirst()
         ? serving().filter(task -> !new TaskData(state, task).isSoleWriter())
         : Optional.empty();
   }
 
-  /** The earlier task that serves, or soon may. */
+  /** Returns the outdated task that is running or starting, if any. */
   private Optional<Task> serving() {
     return wanted().stream()
         .filter(this::isDirty)
@@ -167,8 +166,8 @@ record SlotUpdate(
   }
 
   /**
-   * Whether a task of the current spec has ended by itself in the slot after those that stand
-   * there. One from before them is of a time to which a rollback has gone back since.
+   * Whether a task of the current spec, newer than the slot's current tasks, ended by itself. Older
+   * ones are ignored: they date from before a rollback returned to this spec.
    */
   boolean hasSeenCurrentSpec() {
     long current = service.bookkeeping().specVersion();
@@ -180,7 +179,7 @@ record SlotUpdate(
         .anyMatch(task -> task.bookkeeping().createdAtMillis() > since);
   }
 
-  /** Puts a task of the current spec into the slot, on trial for the run. */
+  /** Creates a task of the current spec in the slot, monitored by the run. */
   void replace(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
     Task created = replace(draft, context, overlapping(rules));
     Optional<TaskId> owed = created.bookkeeping().awaits().or(this::stoppedBefore);
@@ -193,8 +192,8 @@ record SlotUpdate(
   }
 
   /**
-   * The task that an overtaken run has stopped for one that never had a node. The slot has cost one
-   * already: were that forgotten, the next release that fits nowhere would stop another.
+   * Returns the task that a superseded run stopped for a replacement that never got a node. Without
+   * this, each unschedulable update would stop one more task.
    */
   private Optional<TaskId> stoppedBefore() {
     return wanted().stream()
@@ -205,14 +204,14 @@ record SlotUpdate(
         .findFirst();
   }
 
-  /** Puts a slot on trial again whose task of the current spec has failed. */
+  /** Replaces a failed task of the current spec with a new one that the run monitors. */
   void retry(Draft draft, DecisionContext context, UpdateRun run, UpdateRules rules) {
     boolean mayComplete =
         attempts.stream().noneMatch(task -> task.state() == TaskState.COMPLETE && !isDirty(task));
     draft.put(Trials.movedTo(run, replace(draft, context, overlapping(rules)), mayComplete));
   }
 
-  /** Puts a task of the current spec into the slot at once, in the place of any other. */
+  /** Replaces the slot's tasks at once with a task of the current spec, outside any run. */
   void catchUp(Draft draft, DecisionContext context) {
     draft.put(replace(draft, context, Optional.empty()));
   }

@@ -20,8 +20,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The tasks that one run has made, and what they have shown. Everything is derived from the tasks,
- * so that a new leader counts on; the reaper keeps them while the run lasts.
+ * The tasks that one update run created, and the results of their monitor periods (trials). All is
+ * derived from the tasks, so a new leader can continue. The reaper keeps them during the run.
  */
 record Trials(
     ClusterState state, Service service, UpdateRun run, List<Task> tasks, UpdateRules rules) {
@@ -46,10 +46,7 @@ record Trials(
         && !task.desiredState().isAfter(TaskState.RUNNING);
   }
 
-  /**
-   * The undecided tasks that are what the service's spec asks for. Among them those that an
-   * overtaken run has left so, wherever they are.
-   */
+  /** Returns the undecided tasks that match the current spec, also those of superseded runs. */
   static List<Task> undecided(ClusterState state, Service service) {
     return state.tasksOf(service.id()).stream()
         .filter(Trials::isUndecided)
@@ -62,8 +59,8 @@ record Trials(
   }
 
   /**
-   * How many of the places that may be worked on at a time are taken. Not by a task for which there
-   * is no node where none served before it: others need not wait for that.
+   * Returns how many slots count against the parallelism. An unschedulable task does not count
+   * unless a healthy task was stopped for it.
    */
   long inTheAir(long nowMillis) {
     Stream<Task> resting =
@@ -74,14 +71,14 @@ record Trials(
     return Stream.concat(starting, resting).map(task -> Place.of(service, task)).distinct().count();
   }
 
-  /** Whether the scheduler has looked for a node and said why there is none. */
+  /** Whether the scheduler has tried and failed to place the task. */
   private static boolean isWithoutNode(Task task) {
     return task.state().isBefore(TaskState.ASSIGNED) && task.status().err().isPresent();
   }
 
   /**
-   * Whether a task was stopped for this one that could have gone on. If the spec fits nowhere, the
-   * update must not stop the next one, too.
+   * Whether a task that could have kept running was stopped for this one. If the spec fits nowhere,
+   * the update must not stop the next one, too.
    */
   private static boolean hasCostOne(ClusterState state, Task task) {
     Optional<TaskId> stopped = task.bookkeeping().awaits();
@@ -98,7 +95,7 @@ record Trials(
     return task.bookkeeping().trial().orElseGet(() -> Trial.in(0));
   }
 
-  /** The task with what its status has newly shown, whichever run it is of. */
+  /** Records in the task's trial, of whichever run, that the task has started or ended. */
   static Task noted(Task task, long nowMillis) {
     Optional<Trial> trial = task.bookkeeping().trial();
     if (trial.isEmpty() || task.desiredState() == TaskState.REMOVE) {
@@ -113,7 +110,7 @@ record Trials(
         : task;
   }
 
-  /** The task as one of that run, whatever it has shown so far. */
+  /** Starts a new trial of the task in this run. */
   static Task movedTo(UpdateRun run, Task task) {
     return movedTo(run, task, trialOf(task).mayComplete().orElse(false));
   }
@@ -125,8 +122,8 @@ record Trials(
   }
 
   /**
-   * Whether the task has completed, and was meant to. Servers have the condition on-failure, too:
-   * if a release that exits with 0 were done there, the update would take the service down.
+   * Whether the task completed as intended. The restart condition on-failure is not enough, since
+   * servers use it too: a release that exits with 0 would take the whole service down.
    */
   static boolean isDone(ClusterState state, Task task) {
     return RestartRule.hasCompletedAsIntended(state, task)
@@ -134,7 +131,7 @@ record Trials(
             || RestartRule.conditionOf(state, task) == RestartCondition.NONE);
   }
 
-  /** The task as one of no run. */
+  /** Removes the task's trial, so that no run counts it. */
   static Task without(Task task) {
     return task.withBookkeeping(task.bookkeeping().withTrial(Optional.empty()));
   }
@@ -143,7 +140,7 @@ record Trials(
     return task.withBookkeeping(task.bookkeeping().withTrial(Optional.of(trial)));
   }
 
-  /** Until when the task takes one of the places that may be worked on at a time. */
+  /** Returns when the update delay after this task ends, and frees its share of parallelism. */
   OptionalLong busyUntil(Task task) {
     return later(decidedAt(task), rules.delayMillis());
   }
@@ -159,8 +156,8 @@ record Trials(
   }
 
   /**
-   * When the last task of the run has been watched long enough, or the slots if it has made none.
-   * Empty if it has not begun, or an older release began it and no task has run or ended.
+   * Returns when the last monitor period ends, counted from the run's start if it has no tasks.
+   * Empty if the run has not begun, or an older release began it and no task has run or ended.
    */
   OptionalLong watchedUntil() {
     LongStream decided = tasks.stream().flatMapToLong(task -> decidedAt(task).stream());
@@ -168,7 +165,7 @@ record Trials(
     return later(last, rules.monitorMillis());
   }
 
-  /** The task by whose end more of the slots have failed than may. */
+  /** Returns the task whose failure exceeds the maximum failure ratio, if any. */
   Optional<Task> oneTooMany(long slots) {
     List<Task> failed = tasks.stream().filter(this::hasFailed).sorted(BY_END).toList();
     // In single precision, as Docker counts: 3 of 10 are not more than a ratio of 0.3.

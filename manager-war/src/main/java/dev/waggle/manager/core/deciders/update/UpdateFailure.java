@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Why an update was paused or rolled back. The reason stands in its status, behind Docker's words,
- * since the failed task is soon reaped. Viewers read that, also in the history.
+ * Why an update was paused or rolled back. The reason is appended to Docker's status message, since
+ * the failed task is soon deleted. It must be safe for viewers and for the history.
  */
 public final class UpdateFailure {
   private static final String DUE = " due to failure or early termination of task ";
@@ -25,7 +25,7 @@ public final class UpdateFailure {
 
   private UpdateFailure() {}
 
-  /** What follows "update paused" or "update rolled back". */
+  /** Returns the text that follows "update paused" or "update rolled back". */
   static String dueTo(ClusterState state, Task failed) {
     return DUE + idAndReason(state, failed);
   }
@@ -34,7 +34,7 @@ public final class UpdateFailure {
     return "update rolled back" + DEPENDENCY + ": " + dependency;
   }
 
-  /** {@code task ID: REASON}, without what viewers must not read. */
+  /** Returns {@code task ID: REASON}, redacted for viewers. */
   public static String ofTask(ClusterState state, Task failed) {
     return "task " + idAndReason(state, failed);
   }

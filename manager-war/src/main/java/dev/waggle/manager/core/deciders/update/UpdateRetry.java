@@ -14,9 +14,7 @@ import dev.waggle.model.task.TaskState;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Another try with a spec that has failed. The previous spec stays, and no task that runs it stops.
- */
+/** Retries a service's failed spec. Keeps the previous spec, and up-to-date tasks that run. */
 public final class UpdateRetry {
   private UpdateRetry() {}
 
@@ -35,7 +33,7 @@ public final class UpdateRetry {
             .toList();
     if (!UpdateFailure.hasPaused(service)
         && UpdateRules.of(service).failureAction() != FailureAction.CONTINUE) {
-      // No update has failed. One that failed now could roll back to a spec of months ago.
+      // No update has failed, so start none: its failure could roll back to a very old spec.
       down.stream()
           .filter(slot -> slot.standing().stream().noneMatch(DesiredState::isWanted))
           .forEach(slot -> slot.catchUp(draft, context));
@@ -53,14 +51,11 @@ public final class UpdateRetry {
                 : service.withoutUpdateStatus())
             .withBookkeeping(service.bookkeeping().withUpdateRun(Optional.of(run)));
     draft.put(resumed);
-    // These slots are on trial first, or each try would take another healthy one down.
+    // Retry the failed slots first, or each retry would take another healthy slot down.
     down.forEach(slot -> slot.retry(draft, context, run, UpdateRules.of(resumed)));
   }
 
-  /**
-   * Whether the task has exited with 0, and neither its policy nor an update takes that for a
-   * failure.
-   */
+  /** Whether the task exited with 0, and neither its policy nor an update sees a failure. */
   public static boolean isDone(ClusterState state, Task task) {
     return task.bookkeeping().trial().isPresent()
         ? Trials.isDone(state, task)

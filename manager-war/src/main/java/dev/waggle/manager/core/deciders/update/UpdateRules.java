@@ -6,13 +6,13 @@ import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.spec.service.UpdateOrder;
 
 /**
- * How the tasks of a service are replaced just now: by its update config, or, while it goes back,
- * by the rollback config of the spec that it goes back to.
+ * The update settings in effect for a service: its update config or, during a rollback, the
+ * rollback config of the restored spec.
  *
- * @param parallelism slots at a time
- * @param delayMillis from the end of a slot's replacement to the next one in its stead
+ * @param parallelism the number of slots updated at a time
+ * @param delayMillis the pause between finishing one slot and starting the next
  * @param monitorMillis how long after its start a task's end counts as a failure, and how long the
- *     last one is watched
+ *     last task is watched
  * @param maxFailureRatio share of the slots that may fail before {@code failureAction} is taken
  */
 public record UpdateRules(

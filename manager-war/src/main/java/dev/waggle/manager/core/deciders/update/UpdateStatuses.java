@@ -7,7 +7,7 @@ import dev.waggle.model.object.service.UpdateStatus;
 import java.util.Optional;
 
 /**
- * How far an update is, in Docker's words:
+ * The transitions of a service's update status, with Docker's state names:
  *
  * <pre>
  * none ──begun──► updating ──► completed
@@ -21,7 +21,7 @@ import java.util.Optional;
 final class UpdateStatuses {
   private UpdateStatuses() {}
 
-  /** With the status of an update that begins to replace tasks; a rollback has its own already. */
+  /** Sets the status {@code updating}, unless the service has one, as during a rollback. */
   static Service begun(Service service, DecisionContext context) {
     return service.updateStatus().isPresent()
         ? service
@@ -44,7 +44,7 @@ final class UpdateStatuses {
         .orElse(moved);
   }
 
-  /** A user who inspects it later must still learn why the service went back by itself. */
+  /** Keeps the reason for an automatic rollback, so that users can still inspect it later. */
   private static String cause(Service rollingBack) {
     return rollingBack
         .updateStatus()
@@ -58,7 +58,7 @@ final class UpdateStatuses {
         service, service.isRollingBack() ? UpdateState.ROLLBACK_PAUSED : UpdateState.PAUSED, why);
   }
 
-  /** With another state and message; a service without a status stays without. */
+  /** Changes the state and message of the update status, if the service has one. */
   static Service moved(Service service, UpdateState state, String message) {
     return service
         .updateStatus()

@@ -6,7 +6,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.spec.Resources;
 import java.util.function.ToLongFunction;
 
-/** What tasks have reserved of a node's CPU or memory, which is what the scheduler counts. */
+/** The reserved and total CPU or memory of a node, as the scheduler counts them. */
 public record Amount(long reserved, long total, String text) {
   static Amount cpu(NodeHealth node, NodeChecks checks) {
     long total = node.node().description().resources().nanoCpusOrZero();

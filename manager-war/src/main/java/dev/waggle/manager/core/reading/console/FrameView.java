@@ -4,7 +4,7 @@ import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Survey;
 import java.util.List;
 
-/** The frame alone, for pages that have no view. */
+/** Only the console's header and navigation data, for pages without a view of their own. */
 public record FrameView(long index, Frame frame, Window window, List<Ref> rows)
     implements ViewAnswer {
   static FrameView of(Survey survey) {

@@ -20,17 +20,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** One network; the rows are who is attached: services, then tasks, then standalone containers. */
+/** The console page of one network. Its rows are services, tasks and standalone containers. */
 public record NetworkView(
     long index, Frame frame, NetworksView.Row network, Window window, List<Row> rows)
     implements ViewAnswer {
   private static final List<String> KINDS = List.of("service", "task", "container");
 
   /**
-   * One that is attached.
+   * An object attached to the network.
    *
    * @param kind service, task or container
-   * @param address of a service its virtual IP
+   * @param address its IP address; for a service, the virtual IP
    */
   public record Row(
       String id,

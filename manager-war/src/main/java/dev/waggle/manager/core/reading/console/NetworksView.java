@@ -30,7 +30,7 @@ public record NetworksView(
   /**
    * One network.
    *
-   * @param containers that are no tasks
+   * @param containers the number of standalone containers
    */
   public record Row(
       String id,

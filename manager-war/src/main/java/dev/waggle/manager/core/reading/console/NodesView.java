@@ -31,7 +31,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
   /**
    * One node.
    *
-   * @param waggle how its version compares with this manager's: nodes report no number
+   * @param waggle current, older or newer than this manager; nodes report no version number
    * @param pins the volumes that are pinned to it
    */
   public record Row(
@@ -92,7 +92,7 @@ public record NodesView(long index, Frame frame, String summary, Window window, 
     };
   }
 
-  /** "5 nodes, 1 Down". */
+  /** Returns a text such as "5 nodes, 1 Down". */
   private static String summary(Survey survey) {
     Map<String, Long> counts =
         survey.nodes().stream()

@@ -12,7 +12,7 @@ import dev.waggle.model.spec.network.PublishMode;
  * A published port, and where it is open now.
  *
  * @param published 0 if each task gets a port of its host's choice
- * @param open names of nodes
+ * @param open the nodes on which the port is open
  */
 public record OpenPort(
     long published,
@@ -52,7 +52,7 @@ public record OpenPort(
                 + (inMesh && service.running() == 0 ? ", but no task runs" : ""));
   }
 
-  /** "8080→80/tcp". */
+  /** Returns a text such as "8080→80/tcp". */
   static String brief(PortConfig port) {
     return (port.publishedPortOrZero() == 0 ? "*" : Long.toString(port.publishedPortOrZero()))
         + "→"

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.reading.health.Problem;
 import dev.waggle.manager.core.reading.health.Survey;
 import java.util.List;
 
-/** What is wrong now, worst first, above the rows of {@link TopologyView}. */
+/** The console's overview: current problems, worst first, and the {@link TopologyView} rows. */
 public record OverviewView(
     long index,
     Frame frame,

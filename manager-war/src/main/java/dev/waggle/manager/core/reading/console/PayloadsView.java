@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The secrets or the configs, and who uses them. Their bytes are never here. */
+/** The console's list of secrets or configs, with their users. It never contains their data. */
 public record PayloadsView(long index, Frame frame, Window window, List<Row> rows)
     implements ViewAnswer {
   private static final int LABELS = 8;
@@ -21,9 +21,9 @@ public record PayloadsView(long index, Frame frame, Window window, List<Row> row
   /**
    * One secret or config.
    *
-   * @param labels their names, without the one of the stack
+   * @param labels the label keys, except the stack's
    * @param bytes the size of a config
-   * @param driver of a secret whose value a plugin has, so that it cannot be replaced
+   * @param driver the plugin that holds a secret's value; such a secret cannot be replaced
    */
   public record Row(
       String id,

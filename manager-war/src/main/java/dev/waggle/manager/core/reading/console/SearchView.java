@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Objects of all kinds by name or id: whole names first, then those that begin with the text. */
+/** Searches all objects by name or id. Exact matches come first, then prefix matches. */
 public record SearchView(long index, Frame frame, Window window, List<Row> rows)
     implements ViewAnswer {
-  /** An id is only looked for from this length on: one letter begins too many by chance. */
+  /** Shorter search texts are not matched against ids, since too many would match by chance. */
   private static final int SHORTEST_ID = 4;
 
   /**

@@ -27,13 +27,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a viewer may know of a service's definition, and why its tasks wait.
+ * The parts of a service's spec that viewers may see, and why its tasks are pending.
  *
- * @param failedTask whose log says most about its trouble; a rejected task has no log
- * @param environment the names of its variables
- * @param labels their names
+ * @param failedTask the failed task with the most relevant log; a rejected task has no log
+ * @param environment the names of the environment variables
+ * @param labels the label keys
  * @param rollBackChanges what a rollback would change
- * @param policies none in the past: the history does not keep what they would have done next
+ * @param policies empty in a view of the past, because the history lacks their state
  */
 public record ServiceDetail(
     String summary,
@@ -124,7 +124,7 @@ public record ServiceDetail(
     return all.limit(MOST).toList();
   }
 
-  /** In the history's words, which hold no value that a viewer must not read. */
+  /** Describes the differences as the history does, without values that viewers must not see. */
   private static List<String> changes(ServiceSpec now, ServiceSpec previous) {
     return Stream.of(SpecWords.service(now, previous).split(", "))
         .filter(word -> !word.isEmpty())

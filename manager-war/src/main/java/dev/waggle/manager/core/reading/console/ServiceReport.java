@@ -39,7 +39,7 @@ public record ServiceReport(
   private static final int NODES = 200;
   private static final int SLOTS = 50;
 
-  /** One node's answer. */
+  /** Whether one node would take a task, with the reason. */
   public record NodeAnswer(Ref node, boolean accepts, String text) {}
 
   static ServiceReport of(Survey survey, ServiceHealth service) {
@@ -73,7 +73,7 @@ public record ServiceReport(
         PolicyReport.of(survey.state(), service.service(), survey::takesTasks));
   }
 
-  /** With the figures by which the service autoscales. */
+  /** Adds the current usage to the autoscaling report. */
   public ServiceReport withFigures(ClusterState state, Figures known) {
     List<PolicyReport> told =
         state

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The services.
+ * The console's list of services.
  *
- * @param stacks names to filter by
+ * @param stacks the stack names offered as filters
  */
 public record ServicesView(
     long index, Frame frame, List<String> stacks, Window window, List<Row> rows)
@@ -34,7 +34,7 @@ public record ServicesView(
   /**
    * One service.
    *
-   * @param replicas if it can be scaled
+   * @param replicas the replica count; empty if the service cannot be scaled
    * @param rollBackTo what a rollback would bring back
    */
   public record Row(

@@ -15,13 +15,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The stacks: all that has the label that {@code docker stack deploy} sets. */
+/** The console's list of stacks, found by the label that {@code docker stack deploy} sets. */
 public record StacksView(long index, Frame frame, Window window, List<Row> rows)
     implements ViewAnswer {
   /**
    * One stack.
    *
-   * @param running tasks, without those of jobs
+   * @param running the number of running tasks, excluding jobs
    * @param unused its networks, secrets and configs that no service uses
    */
   public record Row(

@@ -20,14 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The tasks that stand for their slots; the earlier ones, too, if the query asks. */
+/** The console's list of each slot's current tasks and, on request, its earlier ones. */
 public record TasksView(long index, Frame frame, Window window, List<Row> rows)
     implements ViewAnswer {
   /**
    * One task.
    *
-   * @param state Docker's, or waiting, stopping, unknown
-   * @param tries one more than the tasks that went wrong right before it
+   * @param state Docker's task state, or waiting, stopping, unknown
+   * @param tries the attempt number: one plus the failures directly before this task
    */
   public record Row(
       String id,

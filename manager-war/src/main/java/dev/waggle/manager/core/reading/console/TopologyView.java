@@ -14,16 +14,16 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Where what runs: a row for each node, a chip for each service on it.
+ * Shows where tasks run: a row for each node, with a chip (badge) for each service on it.
  *
- * @param services names to choose from
+ * @param services the service names offered for highlighting
  */
 public record TopologyView(
     long index, Frame frame, List<String> services, Window window, List<Row> rows)
     implements ViewAnswer {
   private static final int CHOICES = 200;
 
-  /** The rows of a page share these, so that few nodes show all, and many stay small. */
+  /** The chip budget of a page, divided among its rows to keep the response small. */
   private static final int CHIPS = 360;
 
   private static final int FEWEST_CHIPS = 3;

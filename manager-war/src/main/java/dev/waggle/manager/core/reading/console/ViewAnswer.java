@@ -3,7 +3,7 @@ package dev.waggle.manager.core.reading.console;
 import dev.waggle.manager.core.reading.health.Frame;
 import java.util.List;
 
-/** All that one page shows. The first component of each is the index of its state. */
+/** The data of one console page. {@code index} is the log index of the state that it shows. */
 public interface ViewAnswer {
   long index();
 

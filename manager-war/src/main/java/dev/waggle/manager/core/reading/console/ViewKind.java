@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.console;
 
 import java.util.List;
 
-/** The views, each with its path below {@code /view/} and the orders that it knows. */
+/** The views, each with its path below {@code /view/} and its sort keys. */
 public enum ViewKind {
   FRAME("frame", FrameView.class, 1),
   OVERVIEW("overview", OverviewView.class, 60, "state", "name"),
@@ -38,7 +38,7 @@ public enum ViewKind {
     return answer;
   }
 
-  /** Rows of a page, unless the query says otherwise. */
+  /** Returns the default number of rows on a page. */
   public int limit() {
     return limit;
   }

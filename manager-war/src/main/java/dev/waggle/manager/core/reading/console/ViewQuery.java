@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which view is wanted, and which rows of it. Equal queries have equal answers.
+ * Selects a view and its rows. Equal queries have equal answers.
  *
- * @param id what names the object of a view of one; else empty
- * @param text in lower case; empty matches all
- * @param states that a row may have
- * @param earlier whether a slot's earlier tasks are rows, too
- * @param sort one of the view's keys; empty if it has none
+ * @param id the id or name of the object, in a view of one object; otherwise empty
+ * @param text the search text in lower case; empty matches all
+ * @param states the health values to include
+ * @param earlier whether to include a slot's earlier tasks
+ * @param sort one of the view's sort keys; empty if it has none
  */
 public record ViewQuery(
     ViewKind kind,

@@ -6,28 +6,28 @@ import dev.waggle.manager.core.state.usage.Figures;
 import dev.waggle.model.id.NodeId;
 import java.util.Map;
 
-/** Port: the views of this manager's own state. It needs no leader. Safe for several threads. */
+/** Provides the console's views from this manager's own state. Needs no leader. Thread-safe. */
 @FunctionalInterface
 public interface ViewSource {
   /**
-   * The newest state with its facts: the same object until one of them changes. May block for a
-   * moment.
+   * Returns the latest snapshot, the same instance until the state or the runtime facts change. May
+   * block for a moment.
    *
    * @throws RejectedException if this node is no manager
    */
   Moment now();
 
-  /** How the leader shows nodes, also on a manager that follows it. May block for a moment. */
+  /** Returns the leader's live node statuses, also on a follower. May block briefly. */
   default Map<NodeId, ShownStatus> shown() {
     return Map.of();
   }
 
-  /** Only the leader has fresh figures. */
+  /** Returns the resource usage samples. Only the leader has recent ones. */
   default Figures usage() {
     return Figures.NONE;
   }
 
-  /** One state with its facts. Safe for several threads. */
+  /** A snapshot of the state and of runtime facts, such as the current leader. Thread-safe. */
   interface Moment {
     /** As {@link Views#answer}. */
     ViewAnswer answer(ViewQuery query);

@@ -6,9 +6,9 @@ import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
 
 /**
- * The views of one state. What several of them need is computed once, so it is confined to one
- * thread at a time. No answer holds environment values, arguments, label values of services, bytes
- * of secrets and configs, or tokens: every viewer reads them.
+ * The views of one state. Shared results are cached, so an instance is confined to one thread at a
+ * time. No answer holds environment values, arguments, label values of services, bytes of secrets
+ * and configs, or tokens: every viewer reads them.
  */
 public final class Views {
   private final Survey survey;

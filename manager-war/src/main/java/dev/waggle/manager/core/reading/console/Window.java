@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  * @param from number of the first row, from 1; 0 without rows
  */
 public record Window(int total, int all, int page, int pages, int limit, int from, int to) {
-  /** A page of a list, before its elements are worded. */
+  /** A page of a list, before its elements are converted to rows. */
   record Page<T>(Window window, List<T> elements) {
     <R> List<R> rows(Function<T, R> row) {
       return elements.stream().map(row).toList();
@@ -21,9 +21,9 @@ public record Window(int total, int all, int page, int pages, int limit, int fro
   }
 
   /**
-   * A page beyond the end is the last one: a list may shrink under its reader.
+   * Filters, sorts and pages a list. A page past the end yields the last, as lists may shrink.
    *
-   * @param all in the order that decides ties
+   * @param all the elements, in the order that breaks ties
    */
   static <T> Page<T> cut(ViewQuery query, List<T> all, Predicate<T> matches, Comparator<T> order) {
     List<T> found =

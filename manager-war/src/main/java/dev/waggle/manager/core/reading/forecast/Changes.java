@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** What the requests themselves write, before any decider: rows, versions and a title. */
+/** The direct changes of a plan's requests, before any decider runs: rows, versions and title. */
 public final class Changes {
   static final String CREATE = "create";
   static final String UPDATE = "update";
@@ -32,7 +32,7 @@ public final class Changes {
   private final List<String> replaced = new ArrayList<>();
   private final Set<String> removed = new HashSet<>();
 
-  /** An object as people know it. */
+  /** An object's type, name and spec, as shown to users. */
   private record Subject(String type, String name, Object spec) {
 
     static Optional<Subject> of(StoredObject object) {
@@ -55,13 +55,13 @@ public final class Changes {
     this.apiName = apiName;
   }
 
-  /** Of a what-if, which asks for nothing. */
+  /** Returns no changes, for a what-if. */
   public static Changes none() {
     return new Changes(UnaryOperator.identity());
   }
 
   /**
-   * Those of a draft that only commands have written.
+   * Collects the changes of a draft on which no decider has run.
    *
    * @param apiName the API's name of a record component
    */
@@ -111,7 +111,7 @@ public final class Changes {
     versions.add(new ObjectVersion(old.type(), before.key(), old.name(), before.version().index()));
     Optional<Subject> next = after.flatMap(Subject::of);
     if (next.isEmpty()) {
-      // The former contents of a secret or config go with it, and have its name.
+      // Superseded versions of a secret or config share its name and go with it. List it once.
       boolean isPayload = before instanceof Secret || before instanceof Config;
       if (!isPayload || removed.add(old.type() + " " + old.name())) {
         whole(before.key(), old, REMOVE, "removed");
@@ -192,12 +192,12 @@ public final class Changes {
     return rows.stream().anyMatch(row -> row.action().equals(action));
   }
 
-  /** Whether the title says all that is asked. */
+  /** Whether there is only one change, so that the title describes it fully. */
   boolean isOneThing() {
     return replaced.size() == 1 || (replaced.isEmpty() && titles.size() == 1);
   }
 
-  /** "Scale web"; the services that follow a replaced secret are part of replacing it. */
+  /** Returns a title such as "Scale web". Replacing a secret includes its services' updates. */
   public String title() {
     if (!replaced.isEmpty()) {
       return "Replace " + Words.names(replaced);

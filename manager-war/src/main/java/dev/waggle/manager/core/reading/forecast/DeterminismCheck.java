@@ -29,22 +29,22 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * Whether a played future is the only one. The deciders have no randomness, but three things reach
- * them from outside: when agents report, the ids of new objects, and the leader's memory of failed
- * tasks. This class watches the scheduler's decisions and says whether one of these could have
- * changed them. In doubt it says yes.
+ * Checks whether a simulated outcome is the only possible one. Deciders are deterministic, but have
+ * three outside inputs: the timing of agents' reports, the ids of new objects, and the leader's
+ * memory of failed tasks. This class watches whether those could change the scheduler's decisions.
+ * If unsure, it assumes that they could.
  */
 final class DeterminismCheck {
   private final ClusterState first;
   private final long beginMillis;
   private final Predicate<ServiceId> hasFailedLately;
 
-  /** Services of which a task was bound or refused, as they were at that time. */
+  /** The services with a task that the scheduler placed or refused, as they were then. */
   private final Map<ServiceId, Service> scheduled = new HashMap<>();
 
   private final Set<Resources> reservations = new HashSet<>();
 
-  /** Whether a node was left full, for each round; costly, so asked only if the order matters. */
+  /** For each round, whether it filled a node. Costly, so evaluated only if order matters. */
   private final List<BooleanSupplier> fullNodes = new ArrayList<>();
 
   private int lostNodes;
@@ -78,7 +78,7 @@ final class DeterminismCheck {
         holdsRoom |= holdsRoom(state, task);
         boolean wasUnbound =
             !(event.before().orElse(null) instanceof Task old) || ServiceTrace.waits(old);
-        // A held task waits for a dependency, not for room.
+        // A held task waits for a dependency, not for resources.
         if (wasUnbound && DesiredState.isWanted(task) && !Scheduler.isHeld(task)) {
           decided(state, task, nowMillis > beginMillis);
           task.nodeId().ifPresent(filled::add);
@@ -108,7 +108,7 @@ final class DeterminismCheck {
     }
   }
 
-  /** Whether others may have to wait for its end: it reserves something, or a port of its node. */
+  /** Whether the task reserves resources or a host port, which other tasks may wait for. */
   private static boolean holdsRoom(ClusterState state, Task task) {
     return state
         .specOf(task)
@@ -121,7 +121,7 @@ final class DeterminismCheck {
         .isPresent();
   }
 
-  /** Whether it could not take one more task of each service that is being scheduled. */
+  /** Whether the node lacks the resources for another task of some service being scheduled. */
   private boolean isFull(ClusterState state, NodeId id) {
     Optional<Node> node = state.nodes().get(id);
     if (!holdsRoom || node.isEmpty()) {
@@ -142,12 +142,12 @@ final class DeterminismCheck {
     return !reservations.stream().allMatch(free::has);
   }
 
-  /** Whether as many tasks start, stop and wait in every future. */
+  /** Whether the numbers of started, stopped and pending tasks are deterministic. */
   boolean leaveCountsAlone() {
     return isOrderFixed() || !isTight();
   }
 
-  /** Whether they also do so on the same nodes. */
+  /** Whether the task counts of each node are deterministic, too. */
   boolean leaveNodesAlone() {
     return hasChoice ? isOrderFixed() : leaveCountsAlone();
   }
@@ -164,7 +164,7 @@ final class DeterminismCheck {
   private boolean isOrderFixed() {
     return !dependsOnIds()
         && !(othersFreeRoom && holdsRoom)
-        && lostNodes <= 1 // the leader finds each lost node at its own time
+        && lostNodes <= 1 // lost nodes are detected in any order
         && scheduled.keySet().stream().noneMatch(hasFailedLately)
         && (!hasLateDecision || isOneAfterTheOther());
   }
@@ -180,8 +180,8 @@ final class DeterminismCheck {
   }
 
   /**
-   * Whether all that is bound after the first report belongs to one update of one task at a time,
-   * and no task that is stopping meanwhile can be in its way.
+   * Whether all tasks scheduled after the first report belong to one update with parallelism 1, and
+   * no stopping task can block them.
    */
   private boolean isOneAfterTheOther() {
     if (scheduled.size() != 1 || hasLateOutsideUpdate) {

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a request causes, in numbers: the future with it, less the future without it. */
+/** The effects of a request: the difference between simulations with and without it. */
 public final class Effects {
   private static final int NAMED_TASKS = 5;
 
@@ -36,9 +36,9 @@ public final class Effects {
   private final List<ServiceEffect> services;
 
   /**
-   * The difference of two futures.
+   * Compares two simulations.
    *
-   * @param anyway the same services without the request
+   * @param anyway the simulation of the same services without the request
    */
   public Effects(ForecastTrace asked, ForecastTrace anyway) {
     this.asked = asked;
@@ -65,9 +65,9 @@ public final class Effects {
   }
 
   /**
-   * The plan.
+   * Builds the plan.
    *
-   * @param managers present for a what-if, which nobody carries out
+   * @param managers present only for a what-if, which cannot be applied
    * @param answers whether the node's agent answers the leader
    */
   public Plan plan(
@@ -136,7 +136,7 @@ public final class Effects {
                   stop.getOrDefault(id, 0L).intValue(),
                   fateOf(id));
             })
-        // Those that the question names must survive the cut.
+        // Nodes named in the request go first, so that truncation keeps them.
         .sorted(
             Comparator.comparing((PlannedNode row) -> !isNamed(row))
                 .thenComparing(PlannedNode::name))
@@ -223,7 +223,7 @@ public final class Effects {
     return services.stream().mapToInt(effect -> effect.waiting().size()).sum();
   }
 
-  /** Each service may have its worst moment when the others have theirs. */
+  /** Returns a lower bound of running tasks: all services may reach their minimum at once. */
   int fewest() {
     return services.stream().mapToInt(effect -> effect.trace().fewest()).sum();
   }
@@ -238,7 +238,7 @@ public final class Effects {
     return Duration.ofMillis(Math.min(last - asked.beginMillis(), ForecastTrace.HORIZON_MILLIS));
   }
 
-  /** The worse of both futures': a future without the request that is cut short hides less. */
+  /** Returns the worse ending of both simulations: an incomplete baseline also skews results. */
   ForecastTrace.Ending ending() {
     return Collections.max(List.of(asked.ending(), anyway.ending()));
   }

@@ -31,17 +31,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The record of one played future. It follows only the services that come into play, so that it
- * costs what the request touches: those that change, and those with a task that is created, bound,
- * told something new or lost. Times are cluster time in milliseconds.
+ * The record of one simulation. To keep it cheap, only affected services are tracked: those that
+ * change, and those with a task that is created, scheduled, lost or given a new desired state.
+ * Times are cluster time in milliseconds.
  */
 public final class ForecastTrace {
   /** No estimate is longer than this: 100 years still fit the API's nanoseconds. */
   static final long HORIZON_MILLIS = Duration.ofDays(36_500).toMillis();
 
   /**
-   * Each step of a rolling update costs its service's tasks and the swarm's nodes. If those that
-   * are left would cost more than this, they are extrapolated.
+   * The work above which the remaining steps of rolling updates are extrapolated. A step costs the
+   * number of the service's tasks plus the number of nodes.
    */
   private static final long MOST_REPEATED_WORK = 20_000;
 
@@ -54,16 +54,15 @@ public final class ForecastTrace {
   private ClusterState last;
   private Ending ending = Ending.SETTLED;
 
-  /** Why the play has ended. */
+  /** Why the simulation ended. */
   public enum Ending {
     /** Nothing changes any more. */
     SETTLED,
-    /** Only rolling updates go on, step after step alike. */
+    /** Only the uniform steps of rolling updates remain. */
     REPEATING,
     OUT_OF_BUDGET
   }
 
-  /** A future in which nothing has happened yet. */
   public ForecastTrace(ClusterState first, long beginMillis) {
     this.first = first;
     this.last = first;
@@ -73,7 +72,7 @@ public final class ForecastTrace {
             first, beginMillis, id -> of(id).filter(ServiceTrace::hasFailedLately).isPresent());
   }
 
-  /** Notes the services and nodes that the question itself changes. */
+  /** Records the services and nodes that the request changes directly. */
   public void asked(Draft draft) {
     for (Change change : draft.toTransaction(0, 0).changes()) {
       if (change.ref().kind() == ObjectKind.NODE) {
@@ -84,7 +83,7 @@ public final class ForecastTrace {
     }
   }
 
-  /** Takes in a transaction; the answer is the services that came into play with it. */
+  /** Records a transaction. Returns the services that are newly tracked because of it. */
   public List<ServiceId> saw(Applied entry, long nowMillis) {
     last = entry.state();
     List<ServiceId> entered = new ArrayList<>();
@@ -106,7 +105,7 @@ public final class ForecastTrace {
         if (bringsIntoPlay(event.before(), task)) {
           task.serviceId().ifPresent(id -> enter(id, entered));
         }
-        // One that is deleted in the round that gives it up was last seen as wanted.
+        // A task that is shut down and deleted in one round still has its old desired state.
         seen.add(event.after().isPresent() ? task : task.withDesiredState(TaskState.REMOVE));
       }
     }
@@ -131,7 +130,7 @@ public final class ForecastTrace {
     if (enter(id)) {
       entered.add(id);
     }
-    // What a service waits for must go on, or it would wait for ever.
+    // Simulate a service's dependencies too, or it would wait forever.
     for (int next = from; next < entered.size(); next++) {
       last.services().get(entered.get(next)).stream()
           .flatMap(service -> service.policies().dependsOn().stream())
@@ -142,7 +141,7 @@ public final class ForecastTrace {
     }
   }
 
-  /** Follows the service from now on; the answer is whether that is new. */
+  /** Starts tracking the service. Returns false if it is already tracked or unknown. */
   public boolean enter(ServiceId id) {
     if (services.containsKey(id)) {
       return false;
@@ -160,12 +159,12 @@ public final class ForecastTrace {
     return Collections.unmodifiableSet(services.keySet());
   }
 
-  /** Whether nothing was under way in the services in play when the future began. */
+  /** Whether all tracked services were stable when the simulation began. */
   public boolean beganAtRest() {
     return services.values().stream().allMatch(ServiceTrace::beganAtRest);
   }
 
-  /** Whether rolling updates have shown their pace, and have too many steps left to play them. */
+  /** Whether the pace of rolling updates is known, and too many steps remain to simulate. */
   public boolean isRepeating() {
     return services.entrySet().stream()
             .mapToLong(
@@ -176,14 +175,14 @@ public final class ForecastTrace {
         > MOST_REPEATED_WORK;
   }
 
-  /** How the play ends if its budget does now. */
+  /** Returns the ending to report if the simulation's budget runs out now. */
   public Ending cutShort() {
     boolean hasShownPace = services.values().stream().anyMatch(trace -> trace.stepsToRepeat(1) > 0);
     boolean hasJob = services.values().stream().anyMatch(trace -> trace.service().spec().isJob());
     return hasShownPace && !hasJob ? Ending.REPEATING : Ending.OUT_OF_BUDGET;
   }
 
-  /** The tasks that wait for a node in the end, by service, whether it is in play or not. */
+  /** Returns the tasks that are pending at the end, by service, including untracked services. */
   Map<ServiceId, List<Task>> waiting() {
     Map<ServiceId, List<Task>> waiting = new HashMap<>();
     for (Task task : last.unassignedTasks()) {
@@ -195,7 +194,7 @@ public final class ForecastTrace {
     return waiting;
   }
 
-  /** The play is over. What it has left undone is extrapolated. */
+  /** Ends the simulation, and extrapolates unfinished work. */
   public void end(Ending how, long nowMillis) {
     ending = how;
     if (how != Ending.SETTLED) {

@@ -3,9 +3,9 @@ package dev.waggle.manager.core.reading.forecast;
 import dev.waggle.manager.core.state.decision.Command;
 
 /**
- * Port: forecasts on the leader, one at a time. Both calls block and are for request threads only.
- * They read the state when it is their turn, and throw {@code RejectedException} with the refusal
- * of what is asked, or if too many forecasts wait.
+ * Runs forecasts on the leader, one at a time. Both methods block, so only request threads may call
+ * them. A forecast reads the state when its turn comes. They throw {@code RejectedException} if the
+ * request is refused or too many forecasts are queued.
  */
 public interface Forecaster {
 

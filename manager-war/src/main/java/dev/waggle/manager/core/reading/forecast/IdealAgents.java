@@ -37,15 +37,15 @@ public final class IdealAgents {
   private record Step(TaskId task, TaskState to) {}
 
   /**
-   * Agents that have nothing to do yet.
+   * Creates idle agents.
    *
-   * @param answers whether the node's agent does anything, unless the node is Down
+   * @param answers whether the node's agent responds; those of Down nodes never do
    */
   public IdealAgents(Predicate<NodeId> answers) {
     this.answers = answers;
   }
 
-  /** Whether the task was told to stop, and its node has yet to say that it has. */
+  /** Whether the task should stop, and its node has not yet confirmed that it stopped. */
   public static boolean isStopping(Task task) {
     return !DesiredState.isWanted(task)
         && !task.state().isBefore(TaskState.ASSIGNED)
@@ -88,7 +88,7 @@ public final class IdealAgents {
     return steps.isEmpty() ? Long.MAX_VALUE : steps.firstKey();
   }
 
-  /** Writes the statuses of the steps that have ended, unless they were called off. */
+  /** Writes the statuses of the steps that have ended, unless they were cancelled. */
   public void report(Draft draft, DecisionContext context) {
     SortedMap<Long, List<Step>> ended = steps.headMap(context.clusterMillis(), true);
     List<Task> reported = new ArrayList<>();

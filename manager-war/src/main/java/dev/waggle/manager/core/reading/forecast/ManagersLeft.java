@@ -11,13 +11,12 @@ import java.util.Set;
  * What the loss of nodes does to the quorum.
  *
  * @param total voting managers
- * @param left those that answer now and are not lost
+ * @param left voters that are reachable now and not among the lost nodes
  * @param mayFail how many more may fail after that
  */
 public record ManagersLeft(
     int total, int left, int needed, int mayFail, boolean quorum, String text) {
 
-  /** After the loss of these nodes. */
   public static ManagersLeft after(LogMembers log, Collection<Node> lost) {
     Set<String> answering = new HashSet<>(log.voters());
     answering.retainAll(log.reachable());

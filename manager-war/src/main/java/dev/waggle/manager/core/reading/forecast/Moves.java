@@ -4,7 +4,7 @@ import dev.waggle.model.id.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The tasks that started and stopped in one place of a service, in their order. */
+/** The task starts and stops in one slot (or node, for a global service), in order. */
 record Moves(List<Move> starts, List<Move> stops) {
 
   /**
@@ -18,7 +18,7 @@ record Moves(List<Move> starts, List<Move> stops) {
     return new Moves(new ArrayList<>(), new ArrayList<>());
   }
 
-  /** Whether the same happens to the place in another future, if elsewhere or at another time. */
+  /** Whether both start and stop the same spec versions, regardless of node and time. */
   boolean areLike(Moves other) {
     return specs(starts).equals(specs(other.starts)) && specs(stops).equals(specs(other.stops));
   }

@@ -6,23 +6,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What would happen, in numbers and in sentences. A viewer may read it, so it holds no value that
- * could be a secret. Each list is cut at {@link #MOST_ROWS} and has its total beside it.
+ * The predicted effects of a request. Viewers may read it, so it holds no value that could be a
+ * secret. Each list is truncated to {@link #MOST_ROWS} and has its total beside it.
  *
- * @param index of the state that it was made on
- * @param action label of the button that carries it out; empty if there is nothing to carry out
+ * @param index the log index of the state that the plan is based on
+ * @param action label of the button that applies the request; empty if there is nothing to apply
  * @param destructive whether something is removed, or a service loses tasks that it still wants
  * @param empty whether nothing would change
- * @param start tasks that come to run because of it
- * @param stop running tasks that stop because of it
- * @param waitingTotal tasks that would find no node because of it
- * @param exact whether the counts of tasks hold however fast tasks start and stop
- * @param nodesExact whether the counts of each node do
- * @param fewestRunning a lower bound of the running tasks of all services that it touches
- * @param takes until the last task has started or stopped
- * @param complete whether it was played to the end
- * @param managers only in the answer to a what-if
- * @param versions of all existing objects that the requests change or remove; never cut
+ * @param start tasks that start because of the request
+ * @param stop running tasks that stop because of the request
+ * @param waitingTotal tasks that would find no node because of the request
+ * @param exact whether the task counts hold however fast tasks start and stop
+ * @param nodesExact whether the counts of each node hold, too
+ * @param fewestRunning a lower bound of the running tasks of all affected services
+ * @param takes the time until the last task has started or stopped
+ * @param complete whether the simulation ran to its end
+ * @param managers the remaining managers; present only for a what-if
+ * @param versions of all existing objects that the requests change or remove; never truncated
  */
 public record Plan(
     long index,
@@ -66,8 +66,8 @@ public record Plan(
   /**
    * An object that is created or removed, or one field of an object that is updated.
    *
-   * @param id empty of an object that does not exist yet
-   * @param from absent if the field was not set; with {@code to} if its values are not shown
+   * @param id empty for an object that does not exist yet
+   * @param from absent if the field was not set; if values are hidden, {@code to} is absent too
    */
   public record PlannedChange(
       String type,
@@ -79,7 +79,7 @@ public record Plan(
       Optional<String> to,
       String text) {}
 
-  /** A service that changes, or whose tasks do; {@code before} and {@code after} tasks run. */
+  /** An affected service. {@code before} and {@code after} count its running tasks. */
   public record PlannedService(
       String id,
       String name,

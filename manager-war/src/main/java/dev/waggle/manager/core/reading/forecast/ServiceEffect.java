@@ -15,23 +15,22 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * What a request causes in one service: its future, less each place that fares the same without the
- * request.
+ * The effect of a request on one service. Slots that behave the same without it are left out.
  *
- * @param moves of the places that fare otherwise
- * @param waiting tasks without a node, in places that would not wait otherwise
- * @param waitingAnyway how many others wait
- * @param isBusy whether tasks of it start or stop also without the request
+ * @param moves the starts and stops in the slots that the request affects
+ * @param waiting tasks that are pending only because of the request
+ * @param waitingAnyway the number of other pending tasks
+ * @param isBusy whether the service's tasks start or stop even without the request
  */
 record ServiceEffect(
     ServiceTrace trace, List<Moves> moves, List<Task> waiting, int waitingAnyway, boolean isBusy) {
 
   /**
-   * The difference of two futures.
+   * Compares two simulations.
    *
-   * @param anyway the future without the request
-   * @param waiting the service's tasks that wait in the end
-   * @param waitingAnyway those that do without the request
+   * @param anyway the simulation without the request
+   * @param waiting the service's pending tasks at the end
+   * @param waitingAnyway its pending tasks without the request
    */
   static ServiceEffect of(
       ServiceTrace trace,
@@ -46,8 +45,8 @@ record ServiceEffect(
         .moves()
         .forEach(
             (place, own) -> {
-              // Whoever empties a node is told of all its tasks, also of those that an update
-              // would have replaced later.
+              // For a drained or lost node, report all tasks, even those that an update would have
+              // replaced later.
               boolean isVacated =
                   own.stops().stream()
                       .map(Move::node)

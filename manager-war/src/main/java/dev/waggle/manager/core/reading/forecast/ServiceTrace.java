@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What happens to the tasks of one service in a played future. A task counts as running from its
+ * What happens to the tasks of one service in a simulation. A task counts as running from its
  * report until it is told to stop, or its node is lost.
  */
 final class ServiceTrace {
@@ -34,7 +34,7 @@ final class ServiceTrace {
   private final boolean hasFailedLately;
   private final Map<Place, Moves> moves = new HashMap<>();
 
-  /** Running tasks of new slots: nothing waits for their start, so no lower bound may count it. */
+  /** Running tasks of new slots. Nothing waits for their start, so the lower bound omits them. */
   private final Set<TaskId> extra = new HashSet<>();
 
   private Service service;
@@ -42,7 +42,6 @@ final class ServiceTrace {
   private int starts;
   private long atOnce;
 
-  /** Begins with the tasks that the service has in this state. */
   ServiceTrace(ClusterState first, Service service, long beginMillis) {
     this.service = service;
     List<Task> tasks = first.tasksOf(service.id());
@@ -69,7 +68,7 @@ final class ServiceTrace {
         && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
   }
 
-  /** Whether the task is wanted and has no node that takes it. */
+  /** Whether the task should run, but is not assigned to a node. */
   static boolean waits(Task task) {
     return task.state().isBefore(TaskState.ASSIGNED) && DesiredState.isWanted(task);
   }
@@ -87,7 +86,7 @@ final class ServiceTrace {
     }
   }
 
-  /** The task or its node has changed. */
+  /** Records a change of the task or its node. */
   void saw(ClusterState state, Task task, long nowMillis) {
     boolean runs = runs(state, task);
     if (runs == running.containsKey(task.id())) {
@@ -127,20 +126,20 @@ final class ServiceTrace {
     return moves.computeIfAbsent(Place.of(service, task), place -> Moves.none());
   }
 
-  /** All changes of one transaction were seen. */
+  /** Updates the minimum of running tasks. Called after the last change of a transaction. */
   void settled() {
     fewest = service.spec().isJob() ? 0 : Math.min(fewest, running.size() - extra.size());
   }
 
-  /** How many more steps its rolling update has; 0 until it has shown so many. */
+  /** Returns the update's remaining steps, or 0 until {@code shown} steps were simulated. */
   long stepsToRepeat(int shown) {
     long slots = service.bookkeeping().updateRun().map(run -> run.slots().orElse(0)).orElse(0L);
     return starts / atOnce >= shown ? Math.max(0, slots - starts) / atOnce : 0;
   }
 
   /**
-   * Adds what the play had no time for: tasks that have a node start, and a rolling update replaces
-   * each outdated task that runs, on its node and at the update's pace.
+   * Estimates the rest of an unfinished simulation: tasks that have a node start, and a rolling
+   * update replaces each outdated task that runs, on its node and at the update's pace.
    */
   void extrapolate(ClusterState state, long nowMillis) {
     if (!state.services().contains(service.id())) {
@@ -179,7 +178,7 @@ final class ServiceTrace {
     }
   }
 
-  /** Its node; if it waits for the room of the task that it replaces, that one's node. */
+  /** Returns the task's node. For a pending replacement, returns the node of the old task. */
   private Optional<NodeId> nodeFor(Task task) {
     if (!waits(task)) {
       return task.nodeId();
@@ -189,7 +188,7 @@ final class ServiceTrace {
         : Optional.empty();
   }
 
-  /** Also a task whose start is extrapolated. */
+  /** Whether the task runs, or its start is extrapolated. */
   boolean countsAsRunning(Task task) {
     return running.containsKey(task.id());
   }
@@ -198,12 +197,12 @@ final class ServiceTrace {
     return beganAtRest;
   }
 
-  /** If so, the leader may remember more such tasks than the state keeps, and avoid their nodes. */
+  /** Whether tasks failed recently, so the leader may avoid nodes that the state cannot show. */
   boolean hasFailedLately() {
     return hasFailedLately;
   }
 
-  /** As it was last seen, also if it is gone. */
+  /** Returns the service as last seen, even if it was removed. */
   Service service() {
     return service;
   }
@@ -222,7 +221,7 @@ final class ServiceTrace {
     return Collections.unmodifiableMap(moves);
   }
 
-  /** The parallelism of its last update or rollback. */
+  /** Returns the parallelism of the service's last update or rollback. */
   long atOnce() {
     return atOnce;
   }

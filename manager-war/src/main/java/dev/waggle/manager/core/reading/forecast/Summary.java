@@ -90,7 +90,7 @@ final class Summary {
     }
   }
 
-  /** Whoever adds nodes asks for the sake of all tasks that wait. */
+  /** Counts the tasks that stay pending. If nodes are added, all services are counted. */
   private long stillWaiting() {
     ForecastTrace asked = effects.asked();
     boolean addsNodes = asked.last().nodes().size() > asked.first().nodes().size();
@@ -131,7 +131,7 @@ final class Summary {
             hasJob ? " and a job's task is done in " + IdealAgents.JOB_MILLIS / 1_000 + " s" : "");
   }
 
-  /** What the button does, in tasks where one verb says it all. */
+  /** Returns the button's label: "Start 3 tasks" if one verb covers the plan, else the title. */
   String action() {
     String asked = changes.isOneThing() ? changes.title() : "Apply " + changes.title();
     if (changes.has(Changes.REMOVE)

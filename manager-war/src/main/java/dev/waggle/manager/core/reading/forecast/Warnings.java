@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What somebody should know before carrying a plan out, and how far its numbers hold. */
+/** The warnings of a plan: risks of applying it, and limits of its accuracy. */
 final class Warnings {
   private static final int MOST = 20;
 
   private Warnings() {}
 
   /**
-   * Those of the whole plan first, then those of each service, the worst off first.
+   * Returns the plan's general warnings, then each service's, most affected service first.
    *
    * @param answers whether the node's agent answers the leader
    */

@@ -25,9 +25,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A question about nodes that fail or join.
+ * A request to simulate nodes that fail or join.
  *
- * @param lose ids, hostnames or beginnings of ids
+ * @param lose the failing nodes: ids, id prefixes or hostnames
  */
 public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add) {
   public static final int MOST_LOST = 1_000;
@@ -41,9 +41,9 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
   public record MoreNodes(Optional<String> like, Optional<Long> count) {}
 
   /**
-   * The nodes that the question means.
+   * The resolved nodes of a what-if.
    *
-   * @param models one for each node that is added
+   * @param models for each added node, the existing node to copy
    */
   public record Nodes(List<Node> lost, List<Node> models) implements Command<Integer> {
 
@@ -52,7 +52,7 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
       models = List.copyOf(models);
     }
 
-    /** Writes what the leader would write of them; only for a draft that is never proposed. */
+    /** Marks the lost nodes Down and adds the new ones. The draft must never be proposed. */
     @Override
     public Verdict<Integer> decide(Draft draft, DecisionContext context) {
       lost.forEach(node -> NodeDeparture.down(draft, node.id(), "heartbeat failure", context));
@@ -96,9 +96,9 @@ public record WhatIf(Optional<List<String>> lose, Optional<List<MoreNodes>> add)
   }
 
   /**
-   * Finds the nodes.
+   * Resolves the node references.
    *
-   * @throws RejectedException if one is unknown, or the question is empty or too large
+   * @throws RejectedException if a node is unknown, or the request is empty or too large
    */
   public Nodes in(ClusterState state) {
     List<String> references = lose.orElse(List.of());

@@ -21,36 +21,36 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * A task in the light of its slot.
+ * A task, classified for display in the context of its slot.
  *
  * @param before the slot's earlier tasks, newest first
  * @param loop present while its slot keeps failing, also if it runs at the moment
  */
 public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failures> loop) {
-  /** What the task is at, as far as a person cares. */
+  /** The task's situation, simplified for users. */
   public enum Phase {
     RUNS(Health.OK),
     STARTS(Health.BUSY),
     STOPS(Health.BUSY),
-    /** It waits for a service that is on its way. */
+    /** The task waits for a dependency that is still starting. */
     HELD(Health.BUSY),
-    /** It waits for a service that has failed or is missing. */
+    /** The task waits for a dependency that has failed or is missing. */
     BLOCKED(Health.WARN),
-    /** No node takes it, or its network has no address. */
+    /** No node accepts the task, or its network has no free address. */
     WAITS(Health.WARN),
-    /** It has a node, and reports an error instead of starting. */
+    /** The task has a node, but reports an error instead of starting. */
     STUCK(Health.WARN),
-    /** It does not run yet, and the task before it failed. */
+    /** The task does not run yet, and its predecessor failed. */
     RETRIES(Health.WARN),
-    /** It is wanted on a node that is Down. */
+    /** The task should run, but its node is Down. */
     LOST(Health.WARN),
-    /** It failed, and no task follows it. */
+    /** The task failed and is not restarted. */
     GAVE_UP(Health.BAD),
-    /** It was told to stop or lost with its node, and no task follows it. */
+    /** The task was stopped or lost with its node, and is not replaced. */
     STOPPED(Health.BAD),
-    /** It exited with 0, and no task is meant to follow it. */
+    /** The task exited with 0 and needs no restart. */
     DONE(Health.IDLE),
-    /** It is history. */
+    /** The task is only part of its slot's history. */
     OVER(Health.IDLE);
 
     private final Health health;
@@ -67,10 +67,10 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
           .reversed();
 
   /**
-   * The tasks of one slot, newest first.
+   * Classifies the tasks of one slot, newest first.
    *
-   * @param needed whether the service still counts on the slot if no task is wanted in it
-   * @param blocked whether what its held tasks wait for needs a person
+   * @param needed whether the slot counts as a replica even without an active task
+   * @param blocked whether the service's dependency needs an operator's action
    */
   static List<Attempt> ofSlot(
       ClusterState state,
@@ -101,7 +101,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
     return attempts;
   }
 
-  /** An earlier task serves on, and this one was not a failure of the present spec. */
+  /** Whether an earlier task still serves, and this task is not a failure of the current spec. */
   private static boolean isWithdrawn(Service service, Task task, List<Task> before) {
     boolean isPresent = task.bookkeeping().specVersion() == service.bookkeeping().specVersion();
     return before.stream().anyMatch(DesiredState::isWanted) && !(isPresent && hasFailed(task));
@@ -111,7 +111,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
     boolean followsFailure =
         task.bookkeeping().failures().filter(row -> !row.recovered()).isPresent();
     if (followsFailure && task.state().isTerminal() && task.desiredState() == TaskState.READY) {
-      return Phase.RETRIES; // it was rejected early, and rests until its delay is over
+      return Phase.RETRIES; // it was rejected early, and waits out its restart delay
     }
     if (task.state().isTerminal()) {
       return isDone(state, task) ? Phase.DONE : Phase.GAVE_UP;
@@ -173,7 +173,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
     return task.state() == TaskState.FAILED || task.state() == TaskState.REJECTED;
   }
 
-  /** Whether it stands for its slot now. */
+  /** Whether the task is current in its slot, rather than history. */
   public boolean isCurrent() {
     return phase != Phase.OVER;
   }
@@ -182,7 +182,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
     return phase == Phase.WAITS || phase == Phase.HELD || phase == Phase.BLOCKED;
   }
 
-  /** The scheduler stamps a task that waits anew whenever its reason changes. */
+  /** Returns the status time, or a pending task's creation time: new reasons reset the former. */
   public Instant since() {
     return isWaiting() ? task.createdAt() : task.status().timestamp();
   }
@@ -191,7 +191,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
     return loop.isPresent() ? Health.WARN : phase.health;
   }
 
-  /** The task whose failure is this one's trouble, unless it has been reaped. */
+  /** Returns the slot's latest failed task, if the slot is failing and that task still exists. */
   Optional<Task> lastFailed() {
     if (loop.isEmpty() && phase != Phase.RETRIES && phase != Phase.GAVE_UP) {
       return Optional.empty();
@@ -201,7 +201,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
         .findFirst();
   }
 
-  /** Why that task failed. */
+  /** Returns the error of the slot's latest failure. */
   public Optional<String> lastError(ClusterState state) {
     return lastFailed()
         .flatMap(
@@ -212,7 +212,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
         .or(() -> Texts.inheritedError(task));
   }
 
-  /** Whether a node that answers has it, and it has not ended. */
+  /** Whether the task is assigned to a node that is not Down, and has not ended. */
   boolean isPlaced() {
     return isCurrent()
         && phase != Phase.LOST
@@ -220,7 +220,7 @@ public record Attempt(Task task, Phase phase, List<Task> before, Optional<Failur
         && !task.state().isTerminal();
   }
 
-  /** Also one that is told to stop and has not yet. */
+  /** Whether the task runs, even if it is being stopped. */
   public boolean isRunning() {
     return phase == Phase.RUNS || (phase == Phase.STOPS && task.state() == TaskState.RUNNING);
   }

@@ -14,8 +14,8 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.Optional;
 
 /**
- * Who changed each service last, as far as this manager has applied the entries itself: a snapshot
- * does not tell. Immutable.
+ * The last author of each service. It covers only log entries that this manager applied itself,
+ * since snapshots carry no authors. Immutable.
  */
 public final class Authors {
   public static final Authors NONE = new Authors(Table.empty());
@@ -26,7 +26,7 @@ public final class Authors {
     this.byService = byService;
   }
 
-  /** With what the entry tells. An automatic rollback is nobody's change. */
+  /** Returns the authors after this log entry. An automatic rollback has no author. */
   public Authors after(Applied entry) {
     Table<ServiceId, String> next = byService;
     boolean changed = false;
@@ -48,7 +48,7 @@ public final class Authors {
     return service.map(Service.class::cast).map(Service::spec);
   }
 
-  /** As "anna @ host1": entries name the node by its id. */
+  /** Returns the author with the node's id resolved, such as "anna @ host1". */
   public Optional<String> of(ClusterState state, ServiceId service) {
     return byService.get(service).map(by -> Texts.cut(Texts.withHostname(state, by)));
   }

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What start order makes a service wait for. It is read from the status of the service or its
- * tasks, since a state of the past has nothing else.
+ * The dependency that a service waits for. It is read from the status of the service or its tasks,
+ * since a state of the past has nothing else.
  *
  * @param text "waits for db: 0 of 1 tasks run"
  * @param remedy what a person must do, if the dependency will not get ready by itself
@@ -45,7 +45,7 @@ record DependencyWait(String text, Optional<String> remedy) {
       return Optional.of(
           "Create " + name + ", or correct the label " + Label.DEPENDS_ON.key() + ".");
     }
-    // The status of a job with a schedule does not tell of its dependencies.
+    // A cron job's status does not reflect its dependencies, so check the dependency's own.
     return state
         .serviceNamed(name)
         .filter(

@@ -8,13 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What views tell that is not in the state.
+ * Runtime information for the views that is not in the replicated state.
  *
- * @param managers empty for a state of the past
- * @param shown how the leader shows nodes, where that differs from what is written
+ * @param managers empty for a view of the past
+ * @param shown the leader's live node statuses, where they differ from the stored ones
  */
 public record Facts(Optional<Managers> managers, Map<NodeId, ShownStatus> shown, Authors authors) {
-  /** The state alone. */
   public static final Facts NONE = new Facts(Optional.empty(), Map.of(), Authors.NONE);
 
   /**

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What stands around every page, so that a page needs one stream only.
+ * The console's header and navigation data. Every view includes it, so a page needs one stream.
  *
- * @param manager the one that answers
- * @param headline whether the swarm is well
- * @param rehearsal present if the swarm is a rehearsal of a restore: what that means
+ * @param manager the name of the manager that serves the page
+ * @param headline a summary of the swarm's health
+ * @param rehearsal a notice, present if the swarm is a rehearsal of a restore
  */
 public record Frame(
     String swarm,
@@ -25,10 +25,10 @@ public record Frame(
     Optional<NoLeader> leaderless,
     Optional<String> rehearsal) {
   /**
-   * The numbers of the navigation.
+   * The counts shown in the navigation.
    *
-   * @param tasks that stand for a slot now
-   * @param problems what is bad or warned of
+   * @param tasks current tasks, without the task history
+   * @param problems objects whose health is BAD or WARN
    */
   public record Counts(
       int services,
@@ -43,8 +43,8 @@ public record Frame(
   /**
    * Since when this manager knows of no leader, and what to do.
    *
-   * @param needed managers for a quorum
-   * @param start the managers that do not answer
+   * @param needed the quorum size
+   * @param start the unreachable managers, which the operator should start
    */
   public record NoLeader(
       Instant since, int answering, int managers, int needed, List<String> start, String text) {}

@@ -2,19 +2,18 @@ package dev.waggle.manager.core.reading.health;
 
 import java.util.Locale;
 
-/** How something is doing now, worst first. What went wrong and is over does not count. */
+/** The current health of an object, worst first. Past problems do not count. */
 public enum Health {
   /** Broken. */
   BAD,
-  /** Not as wanted, and it may stay so. */
+  /** Degraded, and may not recover by itself. */
   WARN,
-  /** On its way: it starts, stops or updates. */
+  /** Starting, stopping or updating. */
   BUSY,
   OK,
   /** Nothing is expected of it: scaled to zero, done, drained, unused, or an earlier task. */
   IDLE;
 
-  /** The word of the API. */
   public String apiName() {
     return name().toLowerCase(Locale.ROOT);
   }

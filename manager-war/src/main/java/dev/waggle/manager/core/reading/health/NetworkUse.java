@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 /**
  * How full a network is, and which services are on it.
  *
- * @param used addresses that are handed out, with the whole slices of nodes
- * @param size addresses that can be handed out; 0 where each engine does that
+ * @param used the allocated addresses, including the blocks reserved for nodes
+ * @param size the allocatable addresses; 0 if each engine allocates them itself
  */
 public record NetworkUse(
     Network network, Optional<Overlay> overlay, List<Service> services, long used, long size) {
   private static final double NEARLY_FULL = 0.9;
 
-  /** By name; without the hosts' own bridge and host, unless a service is on them. */
+  /** Returns the networks sorted by name. Omits bridge and host unless a service uses them. */
   static List<NetworkUse> all(ClusterState state) {
     Map<String, List<Service>> users = new HashMap<>();
     for (Service service : state.services()) {
@@ -47,7 +47,7 @@ public record NetworkUse(
         .toList();
   }
 
-  /** The ids of its networks, with ingress if it publishes a port there. */
+  /** Returns the ids of the service's networks, including ingress if it publishes a port. */
   static Stream<String> targets(Service service) {
     return Stream.concat(
             service.spec().networksInForce().stream().flatMap(on -> on.target().stream()),

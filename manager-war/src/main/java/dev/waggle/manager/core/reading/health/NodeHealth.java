@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  *
  * @param role leader, manager or worker
  * @param state one word: its status or, if that is Ready, what else keeps tasks off it
- * @param reachable of a manager, if the managers are known
- * @param remark what the leader says of it
+ * @param reachable present only for a manager whose reachability is known
+ * @param remark the node's status message
  */
 public record NodeHealth(
     Node node,
@@ -53,7 +53,7 @@ public record NodeHealth(
     Availability availability = node.spec().availabilityOrDefault();
     Health health;
     if (status.state() == NodeState.DOWN) {
-      // It was taken out on purpose, and the quorum does not miss it.
+      // A worker that was drained or has left is Down on purpose, and affects no quorum.
       boolean retired =
           availability == Availability.DRAIN
               || status.message().filter(NodeStanding.LEFT::equals).isPresent();
@@ -98,12 +98,12 @@ public record NodeHealth(
     return node.status().state() == NodeState.DOWN;
   }
 
-  /** Only a node's Down is written with its time. */
+  /** Returns when the node went Down. The times of other status changes are not stored. */
   public Optional<Instant> since() {
     return isDown() ? Optional.of(node.updatedAt()) : Optional.empty();
   }
 
-  /** Empty if there is nothing to explain. */
+  /** Explains the node's problems, if it has any. */
   public Optional<String> why(Survey survey) {
     List<String> sentences = new ArrayList<>();
     if (state.equals(UNREACHABLE)) {
@@ -122,7 +122,7 @@ public record NodeHealth(
         .filter(text -> !text.isEmpty());
   }
 
-  /** The tasks of a Down node keep their last state, so they tell what ran there. */
+  /** Says how many of a Down node's tasks run elsewhere. Its tasks keep their last state. */
   private Optional<String> moved(Survey survey) {
     long had = 0;
     long elsewhere = 0;

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Why nodes take no task of one spec: the scheduler's answers, with their numbers. */
+/** Explains why nodes refuse the tasks of one spec, from the scheduler's filters. */
 public final class NodeRefusals {
   private final Survey survey;
   private final RetainedSpec spec;
@@ -30,7 +30,7 @@ public final class NodeRefusals {
    * One node's refusal.
    *
    * @param eligible whether the node meets the constraints, and no pin rules it out
-   * @param text worded only for nodes that are shown
+   * @param text the reason, computed only if the node is shown
    */
   public record Refusal(
       Node node, NodeChecks.Cause cause, boolean eligible, Supplier<String> text) {
@@ -38,7 +38,7 @@ public final class NodeRefusals {
       return Texts.name(node);
     }
 
-    /** "host4: Down". */
+    /** Returns a text such as "host4: Down". */
     String named() {
       return name() + ": " + text.get();
     }
@@ -57,7 +57,7 @@ public final class NodeRefusals {
     this.check = survey.checks().of(spec);
   }
 
-  /** Empty if the node would take a task. */
+  /** Returns the node's refusal, or empty if it would take a task. */
   public Optional<Refusal> by(Node node) {
     Optional<String> pin =
         pinned.isEmpty() ? Optional.empty() : survey.pins().refusal(pinned, node);
@@ -116,7 +116,7 @@ public final class NodeRefusals {
         .toList();
   }
 
-  /** Two shortfalls are 2 at most, so each other kind of refusal is farther than any of them. */
+  /** Rates how far a node is from fitting: up to 2 for lacking resources, otherwise 3 or more. */
   private double distance(Refusal refusal) {
     if (refusal.cause() != NodeChecks.Cause.RESOURCES) {
       return 3 + (refusal.eligible() ? 0 : 2) + (refusal.isUnavailable() ? 1 : 0);
@@ -125,7 +125,7 @@ public final class NodeRefusals {
     return Scarce.MEMORY.shortfall(free, needed()) + Scarce.CPU.shortfall(free, needed());
   }
 
-  /** What the node has too little of. */
+  /** Returns the resources of which the node has too little. */
   List<Scarce> scarce(Node node) {
     return Stream.of(Scarce.values())
         .filter(one -> one.shortfall(free(node), needed()) > 0)

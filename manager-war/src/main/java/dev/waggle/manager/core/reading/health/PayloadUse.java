@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 /**
  * A secret or a config, without its bytes, and the services that use it.
  *
- * @param labels their names
- * @param bytes of a config
+ * @param labels the label keys
+ * @param bytes the size of a config
  * @param ofVolume whether a cluster volume needs it
  */
 public record PayloadUse(
@@ -85,7 +85,7 @@ public record PayloadUse(
                 false));
   }
 
-  /** One that was replaced is not listed, and its users count for the one that has its name. */
+  /** Lists the current versions by name, each including the users of its superseded versions. */
   private static <T extends PayloadObject<T>> List<PayloadUse> byName(
       Collection<T> all,
       Function<T, List<Service>> using,

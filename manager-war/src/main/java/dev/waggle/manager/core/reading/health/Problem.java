@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Something that is wrong now, or on its way.
+ * An object that is currently unhealthy or changing.
  *
  * @param kind service, node or network
  */
 public record Problem(
     String id, String kind, String name, Health health, String text, Optional<Instant> since) {
-  /** One that is not worded yet: most are only counted. */
+  /** A problem whose text is built lazily, because most problems are only counted. */
   public record Found(Health health, Supplier<Problem> worded) {}
 
   /**

@@ -5,8 +5,8 @@ import dev.waggle.model.spec.Resources;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * The two resources that every node has, with the words for a lack of them. Needs are rounded up
- * and what is free down, so that the two never read the same.
+ * Formats shortages of memory and CPU. Needed amounts are rounded up and free amounts down, so that
+ * the two never look equal.
  */
 enum Scarce {
   MEMORY,
@@ -24,7 +24,7 @@ enum Scarce {
     return this == MEMORY ? " of memory" : "";
   }
 
-  /** "512 MB of memory". */
+  /** Returns a text such as "512 MB of memory". */
   String need(Resources needed) {
     return text(of(needed), Math::ceil) + ofWhat();
   }
@@ -38,12 +38,12 @@ enum Scarce {
     return of(needed) > of(free) ? (double) (of(needed) - of(free)) / of(needed) : 0;
   }
 
-  /** "290 MB of memory free, 512 MB needed". */
+  /** Returns a text such as "290 MB of memory free, 512 MB needed". */
   String lack(Resources free, Resources needed) {
     return free(free) + ofWhat() + " free, " + text(of(needed), Math::ceil) + " needed";
   }
 
-  /** "202 MB less memory". */
+  /** Returns a text such as "202 MB less memory". */
   String less(Resources free, Resources needed) {
     return text(of(needed) - of(free), Math::ceil) + (this == MEMORY ? " less memory" : " less");
   }

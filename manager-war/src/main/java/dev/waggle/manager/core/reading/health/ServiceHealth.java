@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** How one service is doing, from one pass over its tasks. Its reasons are worded when asked. */
+/** The health of one service, from one pass over its tasks. Explanations are built on demand. */
 public final class ServiceHealth {
   private final Survey survey;
   private final Service service;
@@ -149,7 +149,7 @@ public final class ServiceHealth {
     return failing;
   }
 
-  /** The task whose log says most about its trouble. */
+  /** Returns an unhealthy service's latest failed task, whose log is the most useful. */
   public Optional<Task> lastFailed() {
     Stream<Task> failed =
         runFailure().isPresent()
@@ -160,7 +160,7 @@ public final class ServiceHealth {
         .max(Comparator.comparingLong(task -> task.bookkeeping().statusAppliedAtMillis()));
   }
 
-  /** All its tasks: by slot, and in each the newest first. */
+  /** Returns all tasks of the service by slot, newest first within each. */
   public List<Attempt> attempts() {
     return attempts;
   }
@@ -169,7 +169,7 @@ public final class ServiceHealth {
     return byPhase.getOrDefault(phase, List.of());
   }
 
-  /** Slots in which a task runs. */
+  /** Returns the number of slots with a running task. */
   public long running() {
     return runningIn.size();
   }
@@ -178,7 +178,7 @@ public final class ServiceHealth {
     return runningIn.contains(Place.of(service, task));
   }
 
-  /** Of a job: how many tasks are to complete. */
+  /** Returns the desired number of running tasks or, for a job, of completions. */
   public long wanted() {
     return wanted;
   }
@@ -199,7 +199,7 @@ public final class ServiceHealth {
     return service.cron().filter(cron -> cron.run().isEmpty()).isPresent();
   }
 
-  /** Why the run of a job with a schedule, or of one in a start order, has failed. */
+  /** Returns why the run of a cron job, or of a job in a dependency chain, has failed. */
   Optional<String> runFailure() {
     return failedRun()
         .map(CronState.Past::why)
@@ -215,7 +215,7 @@ public final class ServiceHealth {
                     .map(status -> status.message().replaceFirst("^the run failed: ", "")));
   }
 
-  /** It counts until the next run begins: a deploy does not make up for a backup. */
+  /** Returns the last run if it failed. Only a new run clears that; a deploy does not. */
   private Optional<CronState.Past> failedRun() {
     return service.cron().filter(any -> isBetweenRuns()).stream()
         .flatMap(cron -> cron.past().stream())
@@ -224,7 +224,7 @@ public final class ServiceHealth {
         .filter(run -> run.result() == CronState.Result.FAILED);
   }
 
-  /** The status of a rolling update. Cron and start order use the same field for their own ends. */
+  /** Returns the rolling update's status, ignoring statuses set by cron or start order. */
   Optional<UpdateStatus> update() {
     boolean ofRun =
         service.cron().isPresent() || (service.spec().isJob() && UpdateFailure.hasPaused(service));
@@ -243,7 +243,7 @@ public final class ServiceHealth {
     return update().filter(status -> status.state() == state).isPresent();
   }
 
-  /** "3 of 5". */
+  /** Returns a text such as "3 of 5". */
   public String count() {
     if (isBetweenRuns()) {
       return "–";
@@ -253,7 +253,7 @@ public final class ServiceHealth {
         : running() + " of " + wanted;
   }
 
-  /** "3 of 5 tasks run". */
+  /** Returns a text such as "3 of 5 tasks run". */
   public String summary() {
     if (isBetweenRuns()) {
       return "No run is under way";
@@ -266,7 +266,7 @@ public final class ServiceHealth {
         : Words.of(running(), wanted, "task", "runs", "run");
   }
 
-  /** The nodes' answers to the task, which all tasks of its spec and pinned volumes share. */
+  /** Explains why the task is pending. Cached for tasks with the same spec and pinned data. */
   public Waiting waiting(Task task) {
     List<LocalData> pinned = survey.pins().ties(task);
     return waiting.computeIfAbsent(
@@ -274,7 +274,7 @@ public final class ServiceHealth {
         key -> new Waiting(survey, this, task, pinned));
   }
 
-  /** The nodes' answers to one more task: in the first slot that waits, else in a new one. */
+  /** Returns the nodes' refusals for a task in the first pending slot, or else in a new slot. */
   public NodeRefusals refusals() {
     long slot =
         in(Attempt.Phase.WAITS).stream()
@@ -285,12 +285,12 @@ public final class ServiceHealth {
         survey, TaskFactory.retainedSpec(service), survey.pins().ties(service, slot));
   }
 
-  /** The nodes' answers to the first task that waits. */
+  /** Explains why the first pending task is pending. */
   public Optional<Waiting> waiting() {
     return in(Attempt.Phase.WAITS).stream().findFirst().map(first -> waiting(first.task()));
   }
 
-  /** Since when the oldest of its troubles lasts. */
+  /** Returns when the service's oldest current problem began. */
   Optional<Instant> troubledSince() {
     return attempts.stream()
         .filter(attempt -> attempt.health().isProblem())
@@ -299,7 +299,7 @@ public final class ServiceHealth {
         .or(() -> failedRun().map(CronState.Past::endedAt));
   }
 
-  /** What would help, a sentence each. */
+  /** Returns suggested remedies, one sentence each. */
   public List<String> help() {
     if (runFailure().isPresent()) {
       return List.of(
@@ -324,7 +324,7 @@ public final class ServiceHealth {
         .map(any -> "Look for the cause: docker service logs " + name());
   }
 
-  /** Empty if there is nothing to explain. */
+  /** Explains the service's health, if there is anything to explain. */
   public Optional<String> why() {
     return ServiceReasons.of(survey, this);
   }

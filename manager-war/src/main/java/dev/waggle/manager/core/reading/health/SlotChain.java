@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** How a slot came to its task: the tries before it that went wrong, as far as they are kept. */
+/** Describes the failed attempts that preceded a slot's task, as far as they are stored. */
 public final class SlotChain {
   private static final int STEPS = 3;
   private static final int ERROR = 40;
@@ -24,7 +24,7 @@ public final class SlotChain {
         .toList();
   }
 
-  /** Which try it is. A slot that keeps failing has had more than the task history keeps. */
+  /** Returns the attempt number. A crash loop's count may exceed the stored task history. */
   public static long tries(Attempt attempt, List<Task> mishaps) {
     return 1 + Math.max(mishaps.size(), attempt.loop().map(Failures::count).orElse(0L));
   }
@@ -34,7 +34,7 @@ public final class SlotChain {
         || (!task.state().isTerminal() && Attempt.isLost(state, task));
   }
 
-  /** "Try 3: failed on host2 (out of memory) → host4 went Down → host3"; empty after no mishap. */
+  /** Returns "Try 3: failed on host2 → host4 went Down → host3", or empty without failures. */
   public static Optional<String> of(Survey survey, Attempt attempt, List<Task> mishaps) {
     if (mishaps.isEmpty() || !attempt.isCurrent()) {
       return Optional.empty();

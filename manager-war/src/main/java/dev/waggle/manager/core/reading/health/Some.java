@@ -4,7 +4,7 @@ import dev.waggle.manager.core.deciders.text.Texts;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** How many there are, and the first names. */
+/** A truncated list of names, with the total count. */
 public record Some(int total, List<String> names) {
   private static final int NAMED = 8;
 

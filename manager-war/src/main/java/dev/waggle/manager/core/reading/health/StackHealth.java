@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** All that has one stack's label. */
+/** The health of a stack, with all objects that carry its label. */
 public record StackHealth(
     String name,
     List<ServiceHealth> services,
     List<NetworkUse> networks,
     List<PayloadUse> secrets,
     List<PayloadUse> configs) {
-  /** By name. A stack whose services are gone is there as long as anything has its label. */
+  /** Returns the stacks sorted by name. A stack is listed while any object has its label. */
   static List<StackHealth> all(Survey survey) {
     Map<String, StackHealth> stacks = new TreeMap<>();
     Function<String, StackHealth> named = name -> stacks.computeIfAbsent(name, StackHealth::empty);

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How the objects of one state are doing; each is judged once. Lists are by name, then by id. */
+/** Caches the health of all objects in one state. Lists are sorted by name, then id. */
 public final class Survey {
   private final ClusterState state;
   private final Facts facts;
@@ -117,12 +117,12 @@ public final class Survey {
     return References.node(state, reference).orThrow().id();
   }
 
-  /** Empty if the service was removed. */
+  /** Returns the health of the task's service; empty if the service was removed. */
   Optional<ServiceHealth> serviceOf(Task task) {
     return task.serviceId().flatMap(state.services()::get).map(this::of);
   }
 
-  /** The id of a node that was removed. */
+  /** Returns the node's name, or its id if it was removed. */
   public String nameOf(NodeId node) {
     return state.nodes().get(node).map(Texts::name).orElse(node.value());
   }
@@ -178,7 +178,7 @@ public final class Survey {
         .toList();
   }
 
-  /** Whether the node has a session and is ready by its own word. */
+  /** Whether the node has a session and reports that it is ready. */
   public boolean takesTasks(NodeId node) {
     ShownStatus shown = facts.shown().get(node);
     return shown == null || shown.state() == NodeState.READY;

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record UpdateProgress(
     String state, long done, long total, String text, Optional<Instant> since) {
-  /** Empty without an update, and after one that went well. */
+  /** Returns the progress; empty if there is no update, or it completed successfully. */
   public static Optional<UpdateProgress> of(ClusterState state, ServiceHealth service) {
     return service
         .update()

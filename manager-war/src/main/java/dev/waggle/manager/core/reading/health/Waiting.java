@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Why tasks of one spec wait, and what would help. Each node is asked once, however many tasks
- * there are. Of a service with a task on each node, only the nodes where one waits are asked.
+ * Explains why the tasks of one spec are pending, and suggests remedies. Each node is checked once
+ * for all tasks. For a global service, only nodes with a pending task are checked.
  */
 public final class Waiting {
   private static final int NAMED_NODES = 3;
@@ -44,10 +44,7 @@ public final class Waiting {
   private final Map<NodeId, NodeRefusals.Refusal> byNode = new LinkedHashMap<>();
   private final Once<String> firstAnswers = new Once<>(this::firstAnswers);
 
-  /**
-   * Empty where the task's own error tells more: the allocator holds it back, or a node would take
-   * it by now.
-   */
+  /** Empty if the task's own error is more useful: it awaits allocation, or a node now fits. */
   private final Optional<NodeRefusals> refusals;
 
   Waiting(Survey survey, ServiceHealth service, Task task, List<LocalData> pinned) {
@@ -82,12 +79,12 @@ public final class Waiting {
         .toList();
   }
 
-  /** The nodes' answers, the nearest to taking a task first. */
+  /** Returns the nodes' refusals, starting with the node that is closest to fitting. */
   public Collection<NodeRefusals.Refusal> refusals() {
     return byNode.values();
   }
 
-  /** What stands in the row of a task that waits. */
+  /** Returns the reason shown in a pending task's row. */
   public String of(Task waiting) {
     if (refusals.isEmpty() || pin.isPresent()) {
       return Texts.error(survey.state(), waiting).orElse("");
@@ -109,7 +106,7 @@ public final class Waiting {
         + (more > 0 ? " · " + Words.count(more, "more node") : "");
   }
 
-  /** The end of "2 of 5 tasks are pending: …". */
+  /** Returns the reason that completes "2 of 5 tasks are pending: …". */
   String summary() {
     if (refusals.isEmpty() || pin.isPresent() || task.nodeId().isPresent()) {
       return of(task);
@@ -137,7 +134,7 @@ public final class Waiting {
     };
   }
 
-  /** One resource is named only if it is short on every node that counts. */
+  /** Names a single resource only if every eligible node lacks it. */
   private String shortage(NodeRefusals of, String node) {
     List<NodeRefusals.Refusal> candidates =
         refusals().stream().filter(one -> one.eligible() && !one.isUnavailable()).toList();
@@ -156,7 +153,7 @@ public final class Waiting {
     return "no " + node + " has room; " + nearest().named();
   }
 
-  /** What would help, a sentence each. */
+  /** Returns suggested remedies, one sentence each. */
   List<String> help() {
     return refusals
         .map(
@@ -164,7 +161,7 @@ public final class Waiting {
         .orElse(List.of());
   }
 
-  /** The task that this one is to replace may hold what it waits for. */
+  /** Suggests stop-first, since the old task may hold the resources that the new one needs. */
   private Stream<String> stopFirst() {
     boolean lacksRoom =
         switch (nearest().cause()) {

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One of the parts that a row names as changed: {@link SpecWords} read back. Released versions have
- * stored these texts, so their format stays.
+ * A changed part of a spec, parsed from the text that {@link SpecWords} wrote into a history row.
+ * Released versions have stored these texts, so their format stays.
  *
  * @param from empty, like {@code to}, for a part whose values are not recorded
  */
@@ -18,10 +18,10 @@ public record ChangedPart(String name, Optional<String> from, Optional<String> t
   public static final String ROLE = "role";
   public static final String AVAILABILITY = "availability";
 
-  /** The name of a volume follows. */
+  /** A prefix, followed by the name of the volume. */
   public static final String PINNED = "pinned volume ";
 
-  /** All that is said of a secret or config whose name a new one takes over. */
+  /** The whole change text of a secret or config that was superseded by a new version. */
   public static final String REPLACED = "replaced";
 
   private static final Pattern WITH_VALUES =

@@ -3,9 +3,9 @@ package dev.waggle.manager.core.reading.history;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Entries of a log, both ends included. It is empty if it ends before it begins. */
+/** An inclusive range of log indexes. It is empty if {@code last < first}. */
 public record EntryRange(long first, long last) {
-  /** The entries that a gap's row stands for. */
+  /** Returns the log entries that a gap row marks as missing. */
   public static EntryRange ofGap(HistoryRow gap) {
     return new EntryRange(gap.key().index(), gap.lastOfGap());
   }
@@ -14,16 +14,12 @@ public record EntryRange(long first, long last) {
     return last < first;
   }
 
-  /** The entries that are in both. */
+  /** Returns the intersection of both ranges. */
   public EntryRange within(EntryRange other) {
     return new EntryRange(Math.max(first, other.first), Math.min(last, other.last));
   }
 
-  /**
-   * What is left around the holes, in order, none of it empty.
-   *
-   * @param holes in the order of the log
-   */
+  /** Returns the non-empty ranges that remain after removing the sorted {@code holes}. */
   public List<EntryRange> without(List<EntryRange> holes) {
     List<EntryRange> left = new ArrayList<>();
     long next = first;

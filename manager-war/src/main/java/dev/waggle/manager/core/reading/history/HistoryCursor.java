@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A place in the history of one swarm. As text it is {@code count-nonce.index.position}. */
+/** A position in the history of one swarm. As text it is {@code count-nonce.index.position}. */
 public record HistoryCursor(Epoch epoch, long index, int position) {
   private static final Pattern FORM =
       Pattern.compile("([1-9]\\d{0,17})-(\\w{1,64})\\.(\\d{1,18})\\.(\\d{1,9})");
@@ -14,7 +14,7 @@ public record HistoryCursor(Epoch epoch, long index, int position) {
     return epoch + "." + index + "." + position;
   }
 
-  /** The place that {@link #text} wrote; empty for any other text. */
+  /** Parses the format of {@link #text}. Returns empty for any other text. */
   public static Optional<HistoryCursor> parse(String text) {
     Matcher form = FORM.matcher(text);
     return form.matches()

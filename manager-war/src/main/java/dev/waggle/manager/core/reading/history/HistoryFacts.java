@@ -6,16 +6,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a row says of its object after the change, or before it was removed. Texts are cut to what a
- * column takes.
+ * An object's details in a history row: after the change, or before a removal. Texts are truncated
+ * to the column width.
  *
- * @param name of the object; {@code service.slot} of a task
- * @param serviceId of a task
- * @param nodeId where a task runs
- * @param state observed state of a task or node, state of a service's update
- * @param image that a service or task runs
- * @param changed what was changed, in words; values only of replicas, image, role and availability
- * @param message what the one who saw it says about it
+ * @param name the object's name; {@code service.slot} for a task
+ * @param serviceId a task's service
+ * @param nodeId a task's node
+ * @param state the observed state of a task or node, or the state of a service's update
+ * @param image the image of a service or task
+ * @param changed the changed parts; with values only for replicas, image, role and availability
+ * @param message the status message, or other details of the change
  */
 @RecordBuilder
 public record HistoryFacts(

@@ -4,7 +4,7 @@ import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.ClusterId;
 
 /**
- * The numbering that log indexes belong to: a forced new cluster begins a new one, in which the
- * same index may be another entry.
+ * Identifies the log that an index refers to. A forced new cluster starts a new epoch, in which the
+ * same index may denote a different entry.
  */
 public record HistoryLine(ClusterId swarm, Epoch epoch) {}

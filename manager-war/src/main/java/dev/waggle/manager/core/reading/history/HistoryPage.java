@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An answer to a query.
+ * One page of the result of a history query.
  *
  * @param rows newest first
- * @param next the cursor of the rows before these, if there may be any
+ * @param next the cursor for older rows, if there may be any
  */
 public record HistoryPage(List<HistoryRow> rows, Optional<String> next) {
   public HistoryPage {

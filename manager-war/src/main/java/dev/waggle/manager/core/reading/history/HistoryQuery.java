@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Which rows of one swarm are wanted, newest first; what is absent does not matter.
+ * A filter for the history rows of one swarm, newest first. An absent component matches all rows.
  *
- * @param swarm absent: the one that this node was in last
- * @param since not older, in microseconds
- * @param until not newer
- * @param before rows before that place only
- * @param limit most rows of the answer
+ * @param swarm the swarm's id; defaults to the swarm that this node was last in
+ * @param since the earliest time, inclusive, with microsecond precision
+ * @param until the latest time, inclusive
+ * @param before only rows before this cursor match
+ * @param limit the maximum number of rows
  */
 public record HistoryQuery(
     Optional<String> swarm,
@@ -32,7 +32,6 @@ public record HistoryQuery(
     }
   }
 
-  /** All rows of a swarm before a place. */
   public static HistoryQuery allBefore(String swarm, HistoryCursor place) {
     return new HistoryQuery(
         Optional.of(swarm),

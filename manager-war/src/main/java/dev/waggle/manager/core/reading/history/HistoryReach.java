@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How far a manager's history reaches, and how far it may.
+ * How far back a manager's history goes, and its retention limits.
  *
  * @param since the time of the oldest row of the swarm; empty if there is none
  */

@@ -5,24 +5,23 @@ import java.util.Iterator;
 import java.util.function.Function;
 
 /**
- * What this node has written down, for request threads; blocks some seconds at most. Each call is
- * refused when the history cannot be read, with one line that says why.
+ * Reads this node's history, for request threads. A call blocks for a few seconds at most. If the
+ * history is unreadable, the call is refused with a one-line reason.
  */
 public interface HistoryReader {
-  /** The rows asked for. */
   Verdict<HistoryPage> page(HistoryQuery query);
 
   /**
-   * What a reader makes of the rows asked for, newest first. Rows are fetched as it takes them, and
-   * the query's limit does not count.
+   * Applies {@code reader} to the matching rows, newest first. Rows are fetched lazily, and the
+   * query's limit is ignored.
    *
-   * @param reader pure: it may be run twice, and on another thread
+   * @param reader must be pure: it may run twice, and on another thread
    */
   <T> Verdict<T> backwards(HistoryQuery query, Function<Iterator<HistoryRow>, T> reader);
 
-  /** The same of all rows up to an entry of the present log, from this node's own database. */
+  /** Like {@link #backwards}, for all rows up to a log index, from this node's own database. */
   <T> Verdict<T> backwardsFrom(long index, Function<Iterator<HistoryRow>, T> reader);
 
-  /** How far this node's own database reaches. */
+  /** Returns how far back this node's own database goes. */
   Verdict<HistoryReach> reach();
 }

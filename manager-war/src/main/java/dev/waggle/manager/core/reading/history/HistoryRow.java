@@ -6,14 +6,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * One thing that happened. It never holds what a spec says, except what {@link HistoryFacts} names.
+ * One recorded change. It holds no spec values other than those in {@link HistoryFacts}.
  *
- * @param at the leader's wall clock when it was decided, in microseconds
- * @param by who asked for it; empty where the swarm itself was at work
+ * @param at the leader's wall clock at the decision, with microsecond precision
+ * @param by the client or policy that requested it; empty for the swarm's own changes
  * @param type {@code service}, {@code task}, {@code node}, {@code network}, {@code secret}, {@code
- *     config}, {@code volume}, {@code swarm}; {@code history} of a gap
- * @param action {@code create}, {@code update}, {@code remove}; {@code gap} of a gap
- * @param id of the object, of a gap the swarm's
+ *     config}, {@code volume}, {@code swarm}, {@code session}, {@code stack}; {@code history} for a
+ *     gap
+ * @param action {@code create}, {@code update}, {@code remove} or {@code gap}
+ * @param id the object's id; for a gap, the swarm's id
  */
 public record HistoryRow(
     HistoryKey key,
@@ -27,10 +28,9 @@ public record HistoryRow(
   public static final String GAP = "gap";
 
   /**
-   * The row that stands for entries which are not recorded.
+   * Creates the row that marks the log entries {@code from} to {@code to} as not recorded.
    *
-   * @param from the first and {@code to} the last of them
-   * @param why ends the sentence that begins with their indexes
+   * @param why the rest of the message "entries 5 to 9 …"
    */
   public static HistoryRow gap(HistoryLine line, long from, long to, String why, Instant at) {
     return new HistoryRow(
@@ -47,7 +47,7 @@ public record HistoryRow(
     return new HistoryRow(key, at, by, type, action, id, other);
   }
 
-  /** Whether somebody asked for it, and not a decider or a policy. */
+  /** Whether a client requested the change, rather than a decider or a policy. */
   public boolean wasAsked() {
     return by.filter(who -> !Label.isKey(who)).isPresent();
   }
@@ -60,7 +60,7 @@ public record HistoryRow(
     return action.equals("remove");
   }
 
-  /** The last entry that a {@link #gap} stands for. Only its message keeps that. */
+  /** Returns the last log index of a {@link #gap}, which is stored only in its message. */
   public long lastOfGap() {
     return Long.parseLong(facts.message().orElseThrow().split(" ", 5)[3]);
   }

@@ -38,19 +38,19 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What is written down of an applied entry: a row for each change that a person can see. What only
- * managers know of an object makes no row.
+ * Converts an applied log entry to history rows, one for each change that users can see. Changes to
+ * internal bookkeeping produce no row.
  */
 public final class HistoryRows {
-  /** What has changed, in the swarm's row of a backup. */
+  /** The change text of the swarm's row for a backup. */
   public static final String BACKED_UP = "backup taken";
 
-  /** The same of a restore; the backup's time follows. */
+  /** The change text for a restore, followed by the time of the backup. */
   public static final String RESTORED = "restored from the backup of ";
 
   private final Applied applied;
 
-  /** What tasks were made from may go with the last of them, in the same entry. */
+  /** Specs removed by this entry. A spec may be removed together with its last task. */
   private final Map<String, RetainedSpec> removedSpecs = new TreeMap<>();
 
   private HistoryRows(Applied applied) {
@@ -169,7 +169,7 @@ public final class HistoryRows {
                           .plus(session.lifetime())
                           .truncatedTo(ChronoUnit.SECONDS)));
     }
-    return Optional.empty(); // a retained spec: the service's row has told it
+    return Optional.empty(); // a retained spec: the service's row covers it
   }
 
   private static HistoryFacts volume(Volume volume) {
@@ -182,7 +182,7 @@ public final class HistoryRows {
         .withMessage("on " + nodes + " " + Words.plural(nodes, "node"));
   }
 
-  /** What an update changed; empty of something that was created or removed. */
+  /** Returns the object before an update; empty if it was created or removed. */
   private static <T> Optional<T> before(ClusterEvent event, Class<T> type) {
     return event.after().isEmpty() ? Optional.empty() : event.before().map(type::cast);
   }
@@ -202,7 +202,8 @@ public final class HistoryRows {
   }
 
   /**
-   * Between being given to a node and running there nothing is worth a row but a change of plan.
+   * Whether the task is between ASSIGNED and RUNNING without an error. Such a task gets a row only
+   * if its desired state or node changes.
    */
   private static boolean isOnItsWay(Task task) {
     return task.state().isAfter(TaskState.ASSIGNED)

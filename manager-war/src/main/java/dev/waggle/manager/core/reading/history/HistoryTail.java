@@ -5,31 +5,31 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** The history of this node's present swarm, read forwards. Thread-safe. */
+/** The history of this node's current swarm, read forwards. Thread-safe. */
 @FunctionalInterface
 public interface HistoryTail {
-  /** The position behind all rows of an entry. */
+  /** The cursor position after all rows of a log entry. */
   int WHOLE_ENTRY = Integer.MAX_VALUE;
 
   /**
-   * Which rows are wanted. With neither {@code cursor} nor {@code index}: those from now on.
+   * A read request. With neither {@code cursor} nor {@code index}, it selects rows from now on.
    *
-   * @param cursor those after this place
-   * @param index without a cursor, those after this entry
-   * @param filter its type, id, name, service, node and limit count; a gap passes any filter
-   * @param reached as the last read said; false for the first
+   * @param cursor selects the rows after this position
+   * @param index without a cursor, selects the rows after this log entry
+   * @param filter only its type, id, name, service, node and limit apply; gap rows always match
+   * @param reached the value from the previous read's result; false for the first read
    */
   record Wanted(
       Optional<HistoryCursor> cursor, OptionalLong index, HistoryQuery filter, boolean reached) {}
 
-  /** What a read found. */
+  /** The result of a read. */
   sealed interface Found {}
 
   /**
    * Rows, oldest first and maybe none, and the cursor of the next read.
    *
-   * @param reached whether the history had come as far as that cursor, so that it lies in no gap
-   *     that the client has not heard of
+   * @param reached whether the history had caught up to {@code next}, so that this cursor cannot
+   *     lie in a gap that was not reported to the client
    */
   record Rows(List<HistoryRow> rows, HistoryCursor next, boolean reached) implements Found {
     public Rows {
@@ -37,16 +37,16 @@ public interface HistoryTail {
     }
   }
 
-  /** Rows after that place are not kept. */
+  /** The rows after the requested position are no longer stored. */
   record Gone(String why) implements Found {}
 
   /** The history cannot be read now. */
   record Unreadable(String why) implements Found {}
 
   /**
-   * Does not block. The caller bounds how many reads are under way.
+   * Starts a read without blocking. The caller must limit the number of concurrent reads.
    *
-   * @param answer told once, on any thread
+   * @param answer called once, on any thread
    */
   void read(Wanted wanted, Consumer<Found> answer);
 }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the history says of a change that policies have made to a service or a node. */
+/** Builds the history messages for changes that policies made to a service or node. */
 final class PolicyActs {
   private PolicyActs() {}
 

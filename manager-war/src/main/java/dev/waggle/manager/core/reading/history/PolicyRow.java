@@ -4,11 +4,9 @@ import dev.waggle.model.policy.Label;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * What a row tells of policies: the texts of {@link PolicyActs} and of their statuses, read back.
- */
+/** Parses the policy messages in a history row: those of {@link PolicyActs}, and statuses. */
 public record PolicyRow(HistoryRow row) {
-  /** Begins the status of a service or task that start order holds. The dependency follows. */
+  /** Status prefix of a service or task that waits for a dependency, whose name follows. */
   public static final String WAITS = "waits for ";
 
   private static final Pattern OF_CRON = Pattern.compile("the run of |(no )?next run|runs only ");
@@ -41,7 +39,7 @@ public record PolicyRow(HistoryRow row) {
     return isOfCron() && BEGAN.matcher(message()).find();
   }
 
-  /** Of a job with a schedule. Only during a run do its rows tell of anything else. */
+  /** Whether a cron job was running. Outside a run, it has only rows about its schedule. */
   public boolean isDuringRun() {
     return !isOfCron() || beginsRun() || message().endsWith(" under way");
   }
@@ -59,7 +57,7 @@ public record PolicyRow(HistoryRow row) {
     return row.isCreation() && row.type().equals("task") && isBy(Label.REBALANCE);
   }
 
-  /** A pin or a clean-up. A node may also get a pin in the entry in which it goes Down. */
+  /** Whether the row is only a pin or clean-up. The same entry may also mark the node Down. */
   public boolean leavesNodeAsItWas() {
     return isByPolicy() && !row.facts().state().equals(Optional.of("down"));
   }

@@ -113,7 +113,7 @@ public final class SpecWords {
     }
   }
 
-  /** {@code spec} where only parts differ that have no name here; nothing if they are equal. */
+  /** Joins the changed parts. Returns {@code spec} if only unlisted parts differ. */
   private String text(Object before, Object after) {
     return words.isEmpty() && !before.equals(after) ? "spec" : String.join(", ", words);
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A row of a task, with its texts read back. */
+/** Parses the texts in a task's history row. */
 public record TaskRow(HistoryRow row) {
   private static final Pattern EXIT_CODE = Pattern.compile("(^|: )exit code -?\\d+$");
 
@@ -18,7 +18,7 @@ public record TaskRow(HistoryRow row) {
       Pattern.compile("after (\\d{1,18}) failures? since (\\S+)");
   private static final String RECOVERED = "recovered";
 
-  /** What a row notes of the failures before a task, so that the past is judged as it was then. */
+  /** Formats the slot's earlier failures, so that views of the past can show a crash loop. */
   static String failuresOf(Task task) {
     return task.bookkeeping()
         .failures()
@@ -31,7 +31,7 @@ public record TaskRow(HistoryRow row) {
         .orElse("");
   }
 
-  /** The same read back. A later row ends them, or time: an older leader writes no such row. */
+  /** Parses {@link #failuresOf}. They also expire, since an older leader records no recovery. */
   public Optional<Failures> failures(Instant at) {
     Instant steady = row.at().plusMillis(Failures.LONGEST_STEADY_MILLIS);
     return row.facts()
@@ -61,12 +61,12 @@ public record TaskRow(HistoryRow row) {
     return row.facts().desiredState().flatMap(TaskState::fromApi).orElse(TaskState.RUNNING);
   }
 
-  /** Whether nobody had told it to stop. */
+  /** Whether the task was still desired to run. */
   public boolean isWanted() {
     return desired().isBefore(TaskState.SHUTDOWN) && !row.isRemoval();
   }
 
-  /** Whether start order kept it from the scheduler. */
+  /** Whether the task was waiting for its service's dependencies. */
   public boolean isHeld() {
     return state().isBefore(TaskState.ASSIGNED)
         && row.facts().message().orElse("").startsWith(Scheduler.HELD);
@@ -76,7 +76,7 @@ public record TaskRow(HistoryRow row) {
     return state() == TaskState.FAILED || state() == TaskState.REJECTED;
   }
 
-  /** The message is the task's status message, then its error, then its exit code. */
+  /** Extracts the error from the row's message, "status message: error: exit code". */
   public Optional<String> error() {
     String text = EXIT_CODE.matcher(row.facts().message().orElse("")).replaceFirst("");
     int colon = text.indexOf(": ");

@@ -7,7 +7,7 @@ import java.util.regex.PatternSyntaxException;
 
 /**
  * Matches a client's regular expression against a name. Go's matcher takes linear time; Java's can
- * backtrack for years, so the text counts how often it is read.
+ * backtrack for years, so this wrapper limits the number of characters read.
  */
 final class BoundedMatch implements CharSequence {
   private static final int MOST_READS = 100_000;

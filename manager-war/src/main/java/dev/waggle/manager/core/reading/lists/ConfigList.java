@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * {@code GET /configs}: filters name, id, of which one must hold, and label; in the order of ids.
- */
+/** {@code GET /configs}, sorted by id. Filters: label, and any one of name and id. */
 public final class ConfigList {
   private static final Set<String> KEYS = Set.of("name", "id", "label");
 

@@ -10,20 +10,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds tasks by what a client calls their containers. */
+/** Finds tasks by the name or id of their container. */
 public final class ContainerLookup {
-  /**
-   * Among thousands of containers some id begins with "db" or "cafe", and who says that means a
-   * name.
-   */
+  /** At least six digits: shorter words such as "db" or "cafe" are meant as names. */
   private static final Pattern ID_PREFIX = Pattern.compile("[0-9a-f]{6,64}");
 
   private ContainerLookup() {}
 
-  /**
-   * The tasks on nodes whose container has this name, or an id that begins so. For an id it looks
-   * at every task.
-   */
+  /** Returns the tasks whose container has this name or id prefix. An id scans all tasks. */
   public static List<Task> tasksOf(ClusterState state, String reference) {
     Stream<Task> found =
         ID_PREFIX.matcher(reference).matches()

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The filters of a list request: the values of one key are alternatives, the keys must all hold; of
- * labels each one must hold.
+ * The filters of a list request. Every key must match with any one of its values. For labels, all
+ * values must match.
  */
 final class FilteredList {
   private final Map<String, List<String>> filters;
@@ -21,7 +21,6 @@ final class FilteredList {
     this.filters = filters;
   }
 
-  /** Why the request is refused: a key that the list does not know. */
   Optional<Rejection> unknownKey(Set<String> known) {
     return filters.keySet().stream()
         .filter(key -> !known.contains(key))
@@ -29,7 +28,7 @@ final class FilteredList {
         .map(key -> Rejection.badParameter("invalid filter '" + key + "'"));
   }
 
-  /** Why the request is refused: a value that is none of the words of {@code key}. */
+  /** Returns a rejection if a value of {@code key} is not a known one. */
   Optional<Rejection> unknownWord(String key, String description, Predicate<String> known) {
     return values(key).stream()
         .filter(known.negate())
@@ -68,8 +67,8 @@ final class FilteredList {
   }
 
   /**
-   * Whether the object is one of those named by {@code names} (whole names), {@code name} or {@code
-   * id} (beginnings), which here are alternatives to each other; or nobody is named.
+   * Whether the object matches any of the filters {@code names} (exact), {@code name} or {@code id}
+   * (prefixes). True if none of them is set.
    */
   boolean named(String name, String id) {
     boolean everybody = !isSet("names") && !isSet("name") && !isSet("id");
@@ -79,12 +78,12 @@ final class FilteredList {
         || isSet("id") && prefix("id", id);
   }
 
-  /** {@code k} asks for the label, {@code k=v} for its value, {@code k=} is {@code k}. */
+  /** Matches labels: {@code k} and {@code k=} require the key, {@code k=v} also its value. */
   boolean labels(String key, Map<String, String> actual) {
     return values(key).stream().allMatch(wanted -> hasLabel(actual, wanted));
   }
 
-  /** The same as the engine reads it, where {@code k=} asks for the empty value. */
+  /** Like {@link #labels}, but {@code k=} requires an empty value, as in the engine. */
   boolean exactLabels(String key, Map<String, String> actual) {
     return values(key).stream()
         .map(wanted -> wanted.split("=", 2))

@@ -18,9 +18,9 @@ public final class NetworkList {
   private NetworkList() {}
 
   /**
-   * Those that pass. As in Docker, name and id are regular expressions that match anywhere.
+   * Filters the networks. As in Docker, name and id are regular expressions that match anywhere.
    *
-   * @param unused asked only for the filter {@code dangling}
+   * @param unused evaluated only for the filter {@code dangling}
    */
   public static Verdict<List<NetworkInspect>> of(
       List<NetworkInspect> networks,

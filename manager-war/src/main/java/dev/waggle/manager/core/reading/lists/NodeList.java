@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * {@code GET /nodes}: filters name, id, label (of the engine), node.label, role (which it has now),
+ * {@code GET /nodes}: filters name, id, label (of the engine), node.label, role (the observed one),
  * membership; in the order of ids.
  */
 public final class NodeList {

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** The filters of a prune: {@code label}, {@code label!} and {@code until}. */
 public final class PruneFilter {
-  /** The key that spares what has all of its labels. */
+  /** The filter key that excludes objects which have all of the given labels. */
   public static final String SPARED = "label!";
 
   private static final Pattern SPAN = Pattern.compile("([0-9]{1,9}(?:\\.[0-9]*)?)(h|ms|m|s)");
@@ -53,7 +53,7 @@ public final class PruneFilter {
                 "failed to parse value as time or duration: \"" + times.get(0) + "\""));
   }
 
-  /** Whether the prune takes an unused object of that age with those labels. */
+  /** Whether an unused object with this creation time and these labels is pruned. */
   public boolean takes(Instant created, Map<String, String> labels) {
     return !created.isAfter(until)
         && filters.exactLabels("label", labels)

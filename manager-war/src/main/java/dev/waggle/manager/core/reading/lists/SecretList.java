@@ -9,10 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * {@code GET /secrets}: filters name, names (whole ones), id, of which one must hold, and label; in
- * the order of ids.
- */
+/** {@code GET /secrets}, sorted by id. Filters: label, and any one of name, names and id. */
 public final class SecretList {
   private static final Set<String> KEYS = Set.of("name", "names", "id", "label");
 

@@ -13,13 +13,13 @@ import dev.waggle.model.task.TaskState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The numbers of {@code docker service ls}. */
+/** The task counts that {@code docker service ls} shows. */
 public final class ServiceStatusCounts {
   private ServiceStatusCounts() {}
 
   /**
-   * Running counts what was seen to run, whatever is desired of it, on a node that is not Down;
-   * jobs count one iteration.
+   * Counts a service's tasks. A task is running if it is observed RUNNING on a node that is not
+   * Down, whatever its desired state. For a job, only the current iteration counts.
    */
   public static ServiceStatus of(ClusterState state, Service service) {
     List<Task> tasks = new ArrayList<>();
@@ -61,7 +61,7 @@ public final class ServiceStatusCounts {
         && task.nodeId().filter(node -> !NodeStanding.isLost(state, node)).isPresent();
   }
 
-  /** Also one that is ready to follow another: its node is between two tasks. */
+  /** Includes a READY replacement, so that a node between two tasks is still counted. */
   private static boolean isStillWanted(Task task) {
     return DesiredState.isWanted(task) && !DesiredState.isReached(task);
   }

@@ -16,7 +16,7 @@ public final class TaskAnswers {
     return filled(task, template(state, task));
   }
 
-  /** All that {@link #filled} takes from the state. */
+  /** Returns the task's template, the only input that {@link #filled} takes from the state. */
   public static Optional<TaskSpec> template(ClusterState state, Task task) {
     return state.specOf(task).map(RetainedSpec::taskTemplate);
   }
@@ -28,7 +28,7 @@ public final class TaskAnswers {
             task.networksAttachments().map(all -> all.stream().map(TaskAnswers::shown).toList()));
   }
 
-  /** Aliases and options are kept here for the agent. Clients find them in the spec. */
+  /** Omits aliases and options, which are stored for the agent. Clients see them in the spec. */
   private static NetworkAttachment shown(NetworkAttachment on) {
     return new NetworkAttachment(on.network(), on.addresses(), Optional.empty(), Optional.empty());
   }

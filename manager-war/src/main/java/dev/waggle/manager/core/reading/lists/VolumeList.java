@@ -13,7 +13,7 @@ import java.util.Set;
 public final class VolumeList {
   private VolumeList() {}
 
-  /** The host's engine has checked the filters. Nothing is dangling, because no prune takes it. */
+  /** Applies filters that the engine has validated. No volume is dangling: prune skips them. */
   public static List<Volume> of(ClusterState state, Map<String, List<String>> filters) {
     FilteredList list = new FilteredList(filters);
     return state.volumes().stream()

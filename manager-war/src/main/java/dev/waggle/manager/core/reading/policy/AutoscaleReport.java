@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the autoscaler says of a service. */
+/** Describes the autoscaling of a service to users. */
 public final class AutoscaleReport {
   private AutoscaleReport() {}
 
@@ -71,8 +71,8 @@ public final class AutoscaleReport {
   }
 
   /**
-   * The autoscaler's report with the present figures, which only the leader has; any other as it
-   * is.
+   * Adds the current usage, which only the leader has, to an autoscaling report. Returns other
+   * reports unchanged.
    */
   public static PolicyReport withFigures(
       PolicyReport report, ClusterState state, Service service, Figures known) {
@@ -102,7 +102,7 @@ public final class AutoscaleReport {
             .toList());
   }
 
-  /** For the client that has sent this spec. A stack file without replicas asks for no count. */
+  /** Warns if autoscaling ignored the sent replica count. A spec without one gets no warning. */
   public static Optional<String> ofIgnoredCount(Service stored, ServiceSpec sent) {
     long replicas = stored.spec().replicas();
     boolean differs =

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 /**
  * What one policy of a service has done, and does next.
  *
- * @param policy the label that asks for it
- * @param nextRun of a job with a schedule
+ * @param policy the key of the policy's label
+ * @param nextRun the next run of a cron job
  * @param facts runs and moves, the newest first; or dependencies, or pins
  */
 public record PolicyReport(
@@ -40,7 +40,7 @@ public record PolicyReport(
   private static final int MOST_FACTS = 50;
 
   /**
-   * @param trouble whether it is not as wanted
+   * @param trouble whether the fact is a problem
    */
   public record PolicyFact(String text, Optional<Instant> at, boolean trouble) {
     public PolicyFact {
@@ -57,7 +57,7 @@ public record PolicyReport(
         label.key(), summary, Optional.empty(), facts.limit(MOST_FACTS).toList());
   }
 
-  /** None of a service without policies. */
+  /** Returns a report for each policy that applies to the service. */
   public static List<PolicyReport> of(
       ClusterState state, Service service, Predicate<NodeId> takesTasks) {
     List<PolicyReport> reports = new ArrayList<>();
@@ -120,7 +120,7 @@ public record PolicyReport(
                         .orElse(PolicyFact.of(name + " is ready", false))));
   }
 
-  /** Viewers read it, so it quotes no option. */
+  /** Reports on the run options without quoting them, because viewers can read the report. */
   private static PolicyReport run(ClusterState state, Policies policies, RunOptions run) {
     long fit =
         state.nodes().stream().filter(node -> RunFilter.refusal(node, policies).isEmpty()).count();
@@ -142,7 +142,7 @@ public record PolicyReport(
                         .stream()));
   }
 
-  /** Viewers read it, so it names neither the account nor the label's value. */
+  /** Reports only the secret's name, not the account or prefix, because viewers can read it. */
   private static Optional<PolicyReport> registry(ClusterState state, Service service) {
     return RegistrySecrets.of(state, service.spec().taskTemplateOrEmpty())
         .map(

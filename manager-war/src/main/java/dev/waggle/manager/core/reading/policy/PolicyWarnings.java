@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What {@code docker info} says of labels and policies that need a person. */
+/** The warnings in {@code docker info} about labels and policies that need attention. */
 public final class PolicyWarnings {
   private static final int MOST = 10;
   private static final int SKIPPED_IN_A_ROW = 3;
@@ -108,7 +108,7 @@ public final class PolicyWarnings {
                         + " has no effect in this version of Waggle"));
   }
 
-  /** Also for the answer to a create or update. */
+  /** Returns the warnings about a service's labels. Create and update return them, too. */
   public static List<String> ofLabels(Service service) {
     ServiceSpec spec = service.spec();
     return Stream.of(

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  *
  * @param enabled the setting {@code Rebalance}
  * @param next the next move of each service
- * @param moreServices those that a large swarm leaves out
+ * @param moreServices the number of services omitted from the report
  */
 public record RebalanceReport(
     boolean enabled,
@@ -32,7 +32,7 @@ public record RebalanceReport(
   private static final int MOST_SERVICES = 1_000;
 
   /**
-   * @param asked whether a label, the setting or a drain asks for it
+   * @param asked whether a label, the setting or a drain enables the move
    */
   public record ListedMove(String service, long slot, String from, String to, boolean asked) {}
 

@@ -21,7 +21,10 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Where a service's use is near its limit or far from its reservation. Amounts are of one task. */
+/**
+ * Suggests per-task limits and reservations when a service's usage is near its limit or far from
+ * its reservation.
+ */
 record Hints(
     ClusterState state,
     NodeChecks checks,
@@ -36,17 +39,17 @@ record Hints(
   private static final int STEPS_FOR_RESERVATION = 20;
   private static final int MB_SHIFT = 20;
 
-  /** A hint is rounded up to this. */
+  /** Suggested amounts are rounded up to multiples of this. */
   private static final Use GRAIN = Use.of(10_000_000, 16L << MB_SHIFT);
 
   /** A smaller difference is not worth an update. */
   private static final Use NOTABLE = Use.of(100_000_000, 64L << MB_SHIFT);
 
-  /** From here on a task should have a reservation. */
+  /** A task that uses at least this much should have a reservation. */
   private static final Use LARGE = Use.of(500_000_000, 256L << MB_SHIFT);
 
   List<UsageHint> all() {
-    // During an update the figures are those of two specs.
+    // During an update the samples mix two specs.
     if (tasks.isEmpty()
         || service.bookkeeping().updateRun().isPresent()
         || UpdateFailure.hasPaused(service)) {
@@ -83,7 +86,7 @@ record Hints(
         new UsageHint(text, "--limit-" + measure.word(), typed(measure, raised), true));
   }
 
-  /** 0 for a burst, and where the autoscaler will see to it. */
+  /** Returns a task's sustained CPU use; 0 with too few samples, or if autoscaling can grow. */
   private long lastingCpu() {
     long[] recent = steps(Measure.CPU, known.nowMillis() - (STEPS_AT_LIMIT + 1) * Hour.STEP_MILLIS);
     boolean grows =
@@ -93,14 +96,14 @@ record Hints(
     return recent.length < STEPS_AT_LIMIT || grows ? 0 : recent[0];
   }
 
-  /** Not of what the autoscaler follows: the reservation defines its target. */
+  /** Suggests a reservation, except for an autoscaled measure, whose target it defines. */
   private Optional<UsageHint> ofReservation(Measure measure) {
     long[] steps = steps(measure, 0);
     if (steps.length < STEPS_FOR_RESERVATION || scaledBy(measure).isPresent()) {
       return Optional.empty();
     }
     TaskSpec task = service.spec().taskTemplateOrEmpty();
-    // Processors can be shared in a burst, and memory cannot.
+    // CPU can be shared in a burst, so take its 90th percentile. For memory take the peak.
     long used = steps[measure == Measure.CPU ? (steps.length - 1) * 9 / 10 : steps.length - 1];
     long reserved = measure.reservation(task);
     if (Math.max(used, reserved) / FAR < Math.min(used, reserved)
@@ -115,7 +118,7 @@ record Hints(
                 measure.text(used),
                 reserved == 0 ? "nothing" : measure.text(reserved));
     long limit = measure.limit(task) == 0 ? Long.MAX_VALUE : measure.limit(task);
-    // With more, the update would stop a task whose successor fits nowhere.
+    // Stay within the free capacity, or the update would stop a task and not fit the new one.
     long room =
         reserved + least((node, count) -> Math.max(0, measure.of(checks.free(node))) / count);
     long grain = measure.of(GRAIN).orElseThrow();
@@ -127,7 +130,7 @@ record Hints(
         new UsageHint(text, "--reserve-" + measure.word(), typed(measure, advised), false));
   }
 
-  /** Over the nodes, each with its count of the tasks. */
+  /** Returns the minimum of {@code amount(node, task count)} over the service's nodes. */
   private long least(BiFunction<Node, Long, Long> amount) {
     return tasks.stream()
         .flatMap(task -> task.nodeId().stream())
@@ -143,7 +146,7 @@ record Hints(
     return service.policies().autoscale().filter(policy -> policy.measures().contains(measure));
   }
 
-  /** Since then and since the last deployment, the smallest first. */
+  /** Returns the per-task samples since that time and the last deploy, in ascending order. */
   private long[] steps(Measure measure, long sinceMillis) {
     return hour.points().stream()
         .filter(

@@ -11,11 +11,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What a client asks of usage. An empty list or text narrows nothing.
+ * A query for resource usage. An empty list or text matches everything.
  *
  * @param show the parts of the answer
- * @param sort empty for the order of names
- * @param limit rows of each list
+ * @param sort the measure to sort by; empty to sort by name
+ * @param limit the maximum number of rows in each list
  */
 public record UsageQuery(
     List<String> services,

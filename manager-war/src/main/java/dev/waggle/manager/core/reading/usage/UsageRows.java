@@ -28,7 +28,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The row of one service, node or task, from its running tasks. */
+/** Builds the resource usage row of a service, node or task. */
 record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant now) {
   UsageAnswer.ServiceUsage service(Service service, List<Task> tasks, boolean withChart) {
     Hour hour = known.serviceHours().get(service.id()).orElse(Hour.EMPTY);
@@ -102,7 +102,7 @@ record UsageRows(ClusterState state, NodeChecks checks, Figures known, Instant n
     return summary.getCount() == 0 ? OptionalLong.empty() : OptionalLong.of(summary.getSum());
   }
 
-  /** The count of the sum that lacks more. A kind that no task has is not summed at all. */
+  /** Counts tasks with samples: the lower of CPU and memory, ignoring a measure that has none. */
   private int measured(List<Task> tasks) {
     return (int)
         Stream.of(Measure.values())

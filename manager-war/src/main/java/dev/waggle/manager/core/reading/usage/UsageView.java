@@ -31,12 +31,12 @@ public final class UsageView {
 
   private UsageView() {}
 
-  /** A service, node or task with its running tasks, before it is worded. */
+  /** A service, node or task with its running tasks and sort key. */
   private record Ranked<T>(T object, String name, List<Task> tasks, long amount) {}
 
   /**
-   * @param now the wall clock at the moment of the figures
-   * @throws RejectedException 404 if nothing exists that a parameter names
+   * @param now the wall clock when the usage samples were read
+   * @throws RejectedException 404 if none of the objects named in a parameter exists
    */
   public static UsageAnswer of(ClusterState state, Figures known, Instant now, UsageQuery query) {
     if (!query.stack().isEmpty() && !state.hasStack(query.stack())) {
@@ -94,7 +94,7 @@ public final class UsageView {
     return query.sort().map(measure -> measure.of(use).orElse(-1)).orElse(0L);
   }
 
-  /** A page may still list an object that has just been removed. */
+  /** Resolves the names. Skips unknown ones unless all are: a page may list a removed object. */
   private static <T> List<T> named(
       List<String> names, Table<?, T> all, Function<String, Verdict<T>> find) {
     if (names.isEmpty()) {

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** One copy of a volume or path, or a pin without one, while a {@link VolumeSurvey} collects it. */
+/** One copy of a volume or path, or a pin without a copy. Filled in by {@link VolumeSurvey}. */
 final class DataPlace {
   final Presence presence;
   final List<Node> nodes = new ArrayList<>();
   final Set<String> services = new TreeSet<>();
   final Set<String> containers = new TreeSet<>();
 
-  /** The containers that run, and mount this very source writable. */
+  /** The running containers that mount exactly this source writable. */
   final Set<String> writers = new TreeSet<>();
 
   DataPlace(Presence presence) {

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Judges the places of one volume or path against its pin, and says what to do. */
+/** Builds the listing rows of one volume or path: each copy, its pin, and advice. */
 final class VolumeRows {
   private record Advice(String text, Optional<String> command) {}
 
@@ -40,7 +40,7 @@ final class VolumeRows {
   }
 
   /**
-   * @param services those whose spec mounts it
+   * @param services the services whose spec mounts the data
    */
   List<Copy> of(LocalData data, Collection<DataPlace> found, List<Service> services) {
     Optional<Node> holder = pins.holder(data);
@@ -130,7 +130,7 @@ final class VolumeRows {
         .filter(any -> place.presence == Presence.PRESENT);
   }
 
-  /** A holder that does not answer may share this very storage. */
+  /** Warns of an unpinned copy in use, unless the pin's node is silent and might share it. */
   private Optional<Advice> stray(DataPlace place, Node holder, List<Service> services) {
     return services.stream()
         .filter(
@@ -146,7 +146,7 @@ final class VolumeRows {
                         .formatted(service.name(), holder.displayName(), DataAdvice.PER_NODE)));
   }
 
-  /** A service's trouble may be about another of its volumes. */
+  /** Returns the first problem of the services that concerns this data, not another volume. */
   private Optional<Advice> trouble(LocalData data, List<Service> services) {
     return services.stream()
         .flatMap(
@@ -168,7 +168,7 @@ final class VolumeRows {
     return new Advice(text, Optional.empty());
   }
 
-  /** A node chooses its own name, which may be taken, or mean something to a shell. */
+  /** Returns the node's name for a command line, or its id if the name is ambiguous or unsafe. */
   private String word(Node node) {
     String name = node.displayName();
     return name.matches("\\w[\\w.-]*")

@@ -37,7 +37,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the local data of a swarm: what to ask the nodes, and what their answers mean. */
+/** Lists the local data of a swarm: builds the query for the nodes and evaluates the answers. */
 public final class VolumeSurvey {
   private static final Comparator<Copy> BY_NAME =
       Comparator.comparing(Copy::name).thenComparing(row -> row.nodes().names().get(0));
@@ -49,7 +49,7 @@ public final class VolumeSurvey {
   private final ClusterState state;
   private final VolumePins pins;
 
-  /** By key: what pins and specs name. */
+  /** The data named by pins and specs, by key. */
   private final Map<String, LocalData> known = new TreeMap<>();
 
   private final Map<String, List<Service>> mounters = new HashMap<>();
@@ -63,7 +63,7 @@ public final class VolumeSurvey {
     for (Service service : state.services()) {
       for (LocalData data : DataClaims.mounted(service.spec())) {
         if (!data.isBind() || pins.isPinned(data)) {
-          // A pin that an operator has set does not know its path.
+          // A pin set by an operator does not record the path.
           known.merge(data.key(), data, (first, next) -> first.path().isPresent() ? first : next);
           mounters.computeIfAbsent(data.key(), any -> new ArrayList<>()).add(service);
         }
@@ -71,7 +71,7 @@ public final class VolumeSurvey {
     }
   }
 
-  /** Also those of an older version, so that the listing names them. */
+  /** Returns the nodes to query, including older versions, which the listing shows as silent. */
   public List<Node> nodes() {
     return state.nodes().stream()
         .filter(
@@ -81,7 +81,7 @@ public final class VolumeSurvey {
 
   public DataQuery query() {
     DataQuery named = DataSearch.queryFor(List.copyOf(known.values()));
-    // A remote volume is reported only by its name, and its pin must not read as gone.
+    // A remote volume is reported only if queried by name. Otherwise it would appear gone.
     return new DataQuery(
         Stream.concat(Stream.of(""), named.volumes().stream()).toList(),
         named.paths(),

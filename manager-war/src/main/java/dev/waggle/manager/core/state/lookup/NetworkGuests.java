@@ -7,13 +7,11 @@ import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.object.node.NodeState;
 import java.util.List;
 
-/** Containers that users have attached to networks, as their nodes have last reported. */
+/** The standalone containers on swarm networks, as last reported by their nodes. */
 public final class NetworkGuests {
   private NetworkGuests() {}
 
-  /**
-   * The ids of those on the network. A node that is Down has none: it could never take them back.
-   */
+  /** Returns the ids of the standalone containers on the network. */
   public static List<String> on(ClusterState state, NetworkId network) {
     return state.nodes().stream()
         .flatMap(node -> of(node).stream())
@@ -23,7 +21,7 @@ public final class NetworkGuests {
         .toList();
   }
 
-  /** Those of the node, by the same rule. */
+  /** Returns the node's containers; none if it is Down, as it could not report their removal. */
   public static List<NodeNetwork.Guest> of(Node node) {
     return node.bookkeeping()
         .network()

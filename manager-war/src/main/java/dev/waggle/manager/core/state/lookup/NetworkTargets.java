@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The networks that a service names. */
+/** Resolves and checks the network references in a service's spec. */
 public final class NetworkTargets {
-  /** Every engine knows these by name, with or without an object of the swarm. */
+  /** Networks that every engine has, whether or not the swarm has an object for them. */
   private static final Set<String> OF_HOSTS = Set.of("bridge", "host", "none");
 
   private NetworkTargets() {}
 
-  /** The spec with each network of the swarm by its id; what is unknown stays as it was named. */
+  /** Replaces the spec's network references by ids. Unknown references stay unchanged. */
   public static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
     return spec.withTaskTemplate(
         spec.taskTemplate()
@@ -42,7 +42,7 @@ public final class NetworkTargets {
     return meant.size() == 1 ? config.withTarget(Optional.of(meant.get(0).id().value())) : config;
   }
 
-  /** By the whole id, else by the name, else by the beginning of the id. */
+  /** Finds the matching networks: by full id, else by name, else by id prefix. */
   private static List<Network> meant(ClusterState state, NetworkAttachmentConfig config) {
     String target = config.target().orElse("");
     Optional<Network> exact =
@@ -88,7 +88,7 @@ public final class NetworkTargets {
         : Optional.empty();
   }
 
-  /** Whether it names a network that every engine has. */
+  /** Whether the target is a network that every engine has. */
   public static boolean isOfHosts(NetworkAttachmentConfig config) {
     return config.target().filter(OF_HOSTS::contains).isPresent();
   }
@@ -102,8 +102,8 @@ public final class NetworkTargets {
   }
 
   /**
-   * How a task is attached to those that exist, yet without addresses: ingress first, each network
-   * once.
+   * Returns a task's attachments, without addresses: ingress first, then each named network that
+   * exists, once.
    */
   public static List<NetworkAttachment> attachments(
       ClusterState state, List<NetworkAttachmentConfig> named, Optional<EndpointSpec> endpoint) {

@@ -18,12 +18,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Changes of the ids by which a service's spec names secrets and configs. */
+/** Rewrites the ids of the secrets and configs in a service's spec. */
 public final class PayloadReferences {
-  /** Well-formed, so that a spec passes its checks, and the id of nothing. */
+  /** A well-formed id that matches no object. It lets a spec pass validation. */
   private static final String UNKNOWN = "0".repeat(Ids.LENGTH);
 
-  /** The id that a reference is to have. */
+  /** Computes the new id of a reference. */
   private interface NewId {
     Optional<String> of(Optional<String> id, String name);
   }
@@ -31,8 +31,8 @@ public final class PayloadReferences {
   private PayloadReferences() {}
 
   /**
-   * The command for a spec that may name secrets and configs without their ids. They are looked up
-   * when it is decided, so they may have been created in the same transaction.
+   * Returns the command for a spec that may name secrets and configs without their ids. They are
+   * looked up when the command runs, so they may have been created in the same transaction.
    *
    * @throws RejectedException when the spec is faulty
    */
@@ -44,7 +44,7 @@ public final class PayloadReferences {
         : (draft, context) -> command.apply(resolved(draft.state(), spec)).decide(draft, context);
   }
 
-  /** The spec with ids only for the secrets and configs with these names. */
+  /** Drops the ids of the secrets and configs whose names do not match the predicates. */
   public static ServiceSpec withIdsOf(
       ServiceSpec spec, Predicate<String> secrets, Predicate<String> configs) {
     return mapped(
@@ -53,7 +53,7 @@ public final class PayloadReferences {
         (id, name) -> id.filter(any -> configs.test(name)));
   }
 
-  /** The spec with ids only where the model has them. */
+  /** Drops the ids of the references that have none in {@code model}. */
   public static ServiceSpec withIdsAsIn(ServiceSpec model, ServiceSpec spec) {
     ContainerSpec container = model.taskTemplateOrEmpty().containerOrEmpty();
     return withIdsOf(
@@ -71,7 +71,7 @@ public final class PayloadReferences {
                             && used.configName().equals(Optional.of(name))));
   }
 
-  /** The spec with the current id wherever it has only a name. */
+  /** Fills in the current id of each reference that has only a name. */
   public static ServiceSpec resolved(ClusterState state, ServiceSpec spec) {
     return mapped(
         spec,
@@ -86,7 +86,7 @@ public final class PayloadReferences {
             .or(() -> Optional.of(UNKNOWN));
   }
 
-  /** The spec with {@code successor} wherever it has one of the former ids. */
+  /** Replaces each of the {@code former} ids in the spec by {@code successor}. */
   public static ServiceSpec moved(ServiceSpec spec, Set<String> former, String successor) {
     NewId next = (id, name) -> id.map(old -> former.contains(old) ? successor : old);
     return changed(

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The networks that every host has by itself, as objects that services of the swarm can name. */
+/** Swarm objects for the networks that every engine has, so that services can refer to them. */
 public final class PredefinedNetworks {
   private static final List<String> NAMES = List.of("bridge", "host");
 
@@ -26,15 +26,13 @@ public final class PredefinedNetworks {
 
   private PredefinedNetworks() {}
 
-  /** Those that a swarm begins with. */
+  /** Creates the networks of a new swarm: bridge, host and ingress. */
   public static Stream<Network> make(DecisionContext context) {
     return Stream.concat(
         NAMES.stream().map(name -> network(name, context)), Stream.of(ingress(context)));
   }
 
-  /**
-   * The network of published ports, yet without a subnet. Unlike the others, a user may remove it.
-   */
+  /** Creates the ingress network, without a subnet. Unlike the others, users may remove it. */
   public static Network ingress(DecisionContext context) {
     Network network = network("ingress", context);
     return network
@@ -49,7 +47,7 @@ public final class PredefinedNetworks {
                 .withIpamOptions(Optional.of(ADDRESSED_BY_NOBODY)));
   }
 
-  /** A network of a local driver as it is allocated: each engine hands out its addresses. */
+  /** Marks a local driver's network as allocated. Each engine assigns the addresses itself. */
   public static Network withoutAddresses(Network network) {
     return network
         .withDriverState(
@@ -60,7 +58,6 @@ public final class PredefinedNetworks {
         .withIpamOptions(Optional.of(ADDRESSED_BY_NOBODY));
   }
 
-  /** Whether each host has it by itself. */
   public static boolean isPredefined(Network network) {
     return network.spec().labelsOrEmpty().containsKey(SpecValidator.PREDEFINED);
   }

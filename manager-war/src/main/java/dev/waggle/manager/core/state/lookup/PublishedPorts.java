@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Published ports that another service has already. Two services may publish one port on hosts, the
- * scheduler keeps them apart; a port of the ingress belongs to one service alone.
+ * Detects conflicts between published ports. Two services may share a host-mode port, because the
+ * scheduler keeps them apart. An ingress port belongs to one service.
  */
 public final class PublishedPorts {
   private PublishedPorts() {}
 
-  /** Why the spec's ports cannot be had; {@code self} is the service that the spec is for. */
+  /** Returns a rejection if a service other than {@code self} has one of the spec's ports. */
   public static Optional<Rejection> conflict(
       ClusterState state, ServiceSpec spec, Optional<Service> self) {
     List<PortConfig> wanted = ports(spec);

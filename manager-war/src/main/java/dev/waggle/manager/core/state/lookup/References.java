@@ -25,13 +25,13 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Whom a client means: the whole id, else the whole name, else the beginning of an id. None is
- * {@code <kind> <reference> not found}, several are {@code ambiguous}.
+ * Resolves a client's reference to an object: by full id, else by name, else by id prefix. No match
+ * is rejected as {@code not found}, several matches as {@code ambiguous}.
  */
 public final class References {
   private References() {}
 
-  /** Service names are written exactly, though they are unique without regard to case. */
+  /** The name must match case-sensitively, although names are unique regardless of case. */
   public static Verdict<Service> service(ClusterState state, String reference) {
     return new Search<>("service", state.services(), ServiceId::new)
         .find(
@@ -40,7 +40,7 @@ public final class References {
                 .toList());
   }
 
-  /** A node's name is its hostname, which several may have. */
+  /** A node's name is its hostname, which need not be unique. */
   public static Verdict<Node> node(ClusterState state, String reference) {
     return new Search<>("node", state.nodes(), NodeId::new)
         .find(
@@ -71,13 +71,13 @@ public final class References {
         .find(reference, taskNamed(state, reference).stream().toList());
   }
 
-  /** Found in either case, as its name is unique. */
+  /** The name matches case-insensitively. */
   public static Verdict<Secret> secret(ClusterState state, String reference) {
     return new Search<>("secret", state.secrets(), SecretId::new)
         .find(reference, state.secretNamed(reference).stream().toList());
   }
 
-  /** Found in either case, as its name is unique. */
+  /** The name matches case-insensitively. */
   public static Verdict<Config> config(ClusterState state, String reference) {
     return new Search<>("config", state.configs(), ConfigId::new)
         .find(reference, state.configNamed(reference).stream().toList());

@@ -11,7 +11,7 @@ import dev.waggle.model.object.Task;
 public final class TaskNames {
   private TaskNames() {}
 
-  /** With the name that the service had when the task was made. */
+  /** Returns the task's name, using the service's name from when the task was created. */
   public static String of(ClusterState state, Task task) {
     String service = state.specOf(task).map(RetainedSpec::serviceName).orElse("");
     String place =

@@ -16,11 +16,11 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** Secrets and configs that a service's spec uses: each exists, under the name that it says. */
+/** Checks that the secrets and configs in a service's spec exist, with matching names. */
 public final class UsedPayloads {
   private UsedPayloads() {}
 
-  /** Why the spec cannot be had, naming all that is missing: of secrets first, else of configs. */
+  /** Returns a rejection that lists all missing secrets, or else all missing configs. */
   public static Optional<Rejection> missing(ClusterState state, ServiceSpec spec) {
     ContainerSpec container = spec.taskTemplateOrEmpty().containerOrEmpty();
     return notFound(
@@ -39,7 +39,7 @@ public final class UsedPayloads {
                         .toList()));
   }
 
-  /** The secret that the reference has the id of, whatever its name is. */
+  /** Looks up the secret by the reference's id, ignoring its name. */
   public static Optional<Secret> secret(ClusterState state, SecretReference reference) {
     return reference
         .secretId()
@@ -47,7 +47,7 @@ public final class UsedPayloads {
         .flatMap(id -> state.secrets().get(new SecretId(id)));
   }
 
-  /** The config that the reference has the id of, whatever its name is. */
+  /** Looks up the config by the reference's id, ignoring its name. */
   public static Optional<Config> config(ClusterState state, ConfigReference reference) {
     return reference
         .configId()

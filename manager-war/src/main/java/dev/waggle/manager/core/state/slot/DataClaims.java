@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The data that the specs of pinned services name, whether or not it has a node yet. */
 public final class DataClaims {
-  /** What one task mounts. */
+  /** The pinned data that one slot mounts. */
   private record Claim(Service service, List<LocalData> data) {}
 
   private final NavigableMap<String, List<Claim>> bySource = new TreeMap<>();
@@ -40,7 +40,7 @@ public final class DataClaims {
             data -> bySource.computeIfAbsent(data.source(), any -> new ArrayList<>()).add(claim));
   }
 
-  /** What these policies pin of a slot's mounts. */
+  /** Returns the slot's mounts that these policies pin. */
   public static List<LocalData> of(ServiceSpec spec, Policies policies, long slot) {
     return mounted(spec, slot).stream()
         .filter(data -> policies.pinned() && policies.volumeRules().covers(data))
@@ -56,7 +56,7 @@ public final class DataClaims {
     return slots(spec).flatMap(slot -> mounted(spec, slot).stream()).distinct().toList();
   }
 
-  /** The slots whose data differs: mostly only the first. */
+  /** Returns the slots that mount distinct data. Usually that is only the first. */
   public static Stream<Long> slots(ServiceSpec spec) {
     boolean alike = spec.replicas() <= 1 || mounted(spec, 1).equals(mounted(spec, 2));
     return LongStream.rangeClosed(
@@ -90,7 +90,7 @@ public final class DataClaims {
     return new DataGroup(List.copyOf(data.values()), List.copyOf(services.values()));
   }
 
-  /** Of the source itself, of the directories above it, and of those below. */
+  /** Returns the claims on the source, on its parent directories and on its subdirectories. */
   private List<Claim> overlapping(String source) {
     List<Claim> found = new ArrayList<>();
     for (int end = source.length(); end > 0; end = source.lastIndexOf('/', end - 1)) {

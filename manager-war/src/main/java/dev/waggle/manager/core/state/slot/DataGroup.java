@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 /**
  * Data that must be on one node, because tasks mount it together.
  *
- * @param services whose tasks do so
+ * @param services the services that mount the data
  */
 public record DataGroup(List<LocalData> data, List<Service> services) {
   /** The nodes that meet the constraints of all its services. */
@@ -32,7 +32,7 @@ public record DataGroup(List<LocalData> data, List<Service> services) {
     return node -> ConstraintMatcher.matches(node, all);
   }
 
-  /** Whether each of the services has a node, and no node suits all. */
+  /** Whether each spec's constraints match some node, but no node matches all of them. */
   public static boolean areKeptApart(ClusterState state, List<ServiceSpec> specs) {
     return specs.size() > 1
         && state.nodes().stream().noneMatch(allowedFor(specs))

@@ -5,7 +5,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.JobStatus;
 import dev.waggle.model.task.TaskState;
 
-/** What a task is for: to run, or, as one of a job, to complete. */
+/** The goal of a task: to keep running or, in a job, to complete. */
 public final class DesiredState {
   private DesiredState() {}
 
@@ -19,17 +19,17 @@ public final class DesiredState {
     return service.spec().isJob() ? TaskState.COMPLETE : TaskState.RUNNING;
   }
 
-  /** Whether nobody has told the task to stop. */
+  /** Whether the task is <em>wanted</em>: its desired state does not ask it to stop. */
   public static boolean isWanted(Task task) {
     return !task.desiredState().isAfter(of(task));
   }
 
-  /** Whether the task has done all that it was for; one that is to run never has. */
+  /** Whether the task belongs to a job and has completed. Always false for other tasks. */
   public static boolean isReached(Task task) {
     return task.jobIteration().isPresent() && task.state() == TaskState.COMPLETE;
   }
 
-  /** Whether the task is of the run that the service is in; all are if it is no job. */
+  /** Whether the task belongs to the job's current run. Always true for other services. */
   public static boolean isOfThisRun(Service service, Task task) {
     return service.jobStatus().map(JobStatus::jobIteration).equals(task.jobIteration());
   }

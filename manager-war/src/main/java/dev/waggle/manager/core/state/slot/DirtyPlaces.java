@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The places that a round has to check: those of changed tasks, or all of a changed service. */
+/** The slots or nodes that a round must check: those of changed tasks or changed services. */
 public final class DirtyPlaces {
   private DirtyPlaces() {}
 
-  /** Each with all its tasks, of which it may have none left. */
+  /** Returns each dirty {@link Place} with all of its tasks, possibly none. */
   public static SortedMap<Place, List<Task>> of(Draft draft, Service service) {
     ClusterState state = draft.state();
     if (draft.isWhollyDirty(service.id())) {
@@ -29,12 +29,12 @@ public final class DirtyPlaces {
     return places;
   }
 
-  /** Their tasks. A service that is gone has no places, so of it only the changed tasks. */
+  /** Returns the tasks in dirty places. For a removed service, returns its dirty tasks. */
   public static List<Task> tasks(Draft draft, ServiceId id) {
     return draft.inDirtySlots(id, () -> read(draft, id));
   }
 
-  /** Those with several tasks, or with one that has ended. */
+  /** Returns the dirty places that have several tasks, or an ended one. */
   public static SortedMap<Place, List<Task>> withHistory(Draft draft, Service service) {
     List<Task> tasks = tasks(draft, service.id());
     Set<Place> seen = new HashSet<>();

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The pins of one node: its labels, and the notes beside them. */
+/** Reads and writes a node's pins. A pin is a label that ties data to the node, plus a note. */
 public final class NodePins {
   private NodePins() {}
 
@@ -35,19 +35,19 @@ public final class NodePins {
     return has(node, key) && !note(node, key).unwritten();
   }
 
-  /** What the pin stands for, also if no service mounts it. */
+  /** Returns the data that the pin refers to, even if no service mounts it. */
   public static LocalData data(Node node, String key) {
     Optional<String> path = note(node, key).path();
     return new LocalData(
         key, path.filter(any -> LocalData.isKeyOfPath(key)).orElse(key), path, "", true);
   }
 
-  /** With a pin for data that is known to be there. */
+  /** Adds a pin for data that is known to exist on the node. */
   public static Node withWritten(Node node, LocalData data) {
     return with(node, data.key(), new PinNote(data.path(), false, false));
   }
 
-  /** With a pin for data that a task may still have to create. */
+  /** Adds a pin for data that a task may still have to create. */
   public static Node withUnwritten(Node node, LocalData data) {
     return with(node, data.key(), new PinNote(data.path(), true, note(node, data.key()).manual()));
   }
@@ -68,8 +68,8 @@ public final class NodePins {
   }
 
   /**
-   * The node after a client's update. An operator may pin a volume before it exists. But the pin of
-   * a service that is scaled to 0 was moved, and its data must have come along.
+   * Marks the pins that a client added as manual and unwritten, since the volume may not exist yet.
+   * A pin for a service scaled to 0 counts as moved, so its data must already be there.
    */
   public static Node relabelled(ClusterState state, Node before, Node after) {
     return noted(
@@ -100,13 +100,13 @@ public final class NodePins {
         .ifPresent(next -> draft.byPolicy(Label.VOLUMES, () -> draft.put(next.withUpdatedAt(now))));
   }
 
-  /** How an operator takes a service and its data off the node. */
+  /** Returns instructions for moving a service and its data off the node. */
   public static String howToMove(Node node, LocalData data) {
     return "To run it elsewhere, scale it to 0, copy the data, and move the pin: \"docker node update --label-rm %s %s\", then \"%s\""
         .formatted(Label.PIN.key() + data.key(), node.id(), command(List.of(data)));
   }
 
-  /** The command by which an operator says where data is. */
+  /** Returns the command with which an operator pins the data to a node. */
   public static String command(List<LocalData> data) {
     return data.stream()
         .map(one -> " --label-add " + Label.PIN.key() + one.key() + "=here")

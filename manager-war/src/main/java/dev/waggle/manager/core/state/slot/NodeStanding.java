@@ -16,35 +16,35 @@ import dev.waggle.model.spec.volume.MountType;
 import java.util.Optional;
 
 /**
- * What becomes of the tasks on a node. Only what is written in the state counts: a node that merely
- * has no session keeps its tasks.
+ * Decides from a node's status whether its tasks may stay. Only the stored state counts: a node
+ * that merely has no session keeps its tasks.
  */
 public final class NodeStanding {
   /**
-   * Message of a node that is Down by its own word. The stored state says it by this text alone,
-   * also that of released versions: it never changes.
+   * Status message of a node that announced that it left. These messages are the only stored
+   * markers of their conditions, also in released versions, so they must never change.
    */
   public static final String LEFT = "the node has left the swarm";
 
-  /** Stored, too: by it any leader knows that the wait for this start has begun. */
+  /** Status message that shows any leader that the wait for the node's restart has begun. */
   public static final String STARTING = "the node is starting, its tasks run on";
 
-  /** Stored, too: the node has had no session since the swarm was restored from a backup. */
+  /** Status message of a node that has had no session since a restore from a backup. */
   public static final String AWAITED = "the swarm was restored, and waits for this node to rejoin";
 
-  /** Stored, too: the node has announced a reboot or a poweroff, and still reports. */
+  /** Status message of a node that announced a reboot or poweroff, and still reports. */
   public static final String SHUTTING_DOWN = "the machine is shutting down";
 
   private NodeStanding() {}
 
-  /** It may run tasks, and use addresses, that the restored swarm does not know. */
+  /** Whether the node must rejoin after a restore. It may have unknown tasks and addresses. */
   public static boolean isAwaited(Node node) {
     return node.status().message().filter(AWAITED::equals).isPresent();
   }
 
   /**
-   * The swarm was restored, and the node has not been part of it since. One that is Down has been
-   * if it has a certificate of this epoch.
+   * Whether the node has not rejoined since the swarm was restored. A Down node counts as rejoined
+   * if its certificate is from this epoch.
    */
   public static boolean missesRestore(ClusterState state, Node node) {
     Optional<Cluster.Bookkeeping> restored =
@@ -56,23 +56,23 @@ public final class NodeStanding {
                 && node.bookkeeping().certifiedEpoch().orElse(0) != restored.get().epoch());
   }
 
-  /** It has not left, and has followed the last restore. */
+  /** Whether the node has neither left nor missed the last restore. */
   public static boolean isMember(ClusterState state, Node node) {
     return !hasLeft(state, node.id()) && !missesRestore(state, node);
   }
 
-  /** It was killed, and has announced its next start. */
+  /** Whether the node was killed and has announced that it is starting again. */
   public static boolean isStarting(Node node) {
     return node.status().message().filter(STARTING::equals).isPresent();
   }
 
-  /** Nobody can tell what runs there: the node is Down or was removed. */
+  /** Whether the node is Down or removed, so that the state of its tasks is unknown. */
   public static boolean isLost(ClusterState state, NodeId node) {
     Optional<Node> found = state.nodes().get(node);
     return found.isEmpty() || found.get().status().state() == NodeState.DOWN;
   }
 
-  /** It stops what it runs, and tells nobody when that has ended. */
+  /** Whether the node has left the swarm. It stops its tasks, but does not report their end. */
   public static boolean hasLeft(ClusterState state, NodeId node) {
     return state
         .nodes()
@@ -82,7 +82,7 @@ public final class NodeStanding {
         .isPresent();
   }
 
-  /** Its tasks must be replaced: it is lost or drained. A paused node keeps them. */
+  /** Whether the node's tasks must be replaced: it is lost or drained, not merely paused. */
   public static boolean losesTasks(ClusterState state, NodeId node) {
     return isLost(state, node)
         || state
@@ -108,9 +108,9 @@ public final class NodeStanding {
   }
 
   /**
-   * Whether its machine shuts down, and it can run elsewhere. One with local data stays, pinned or
-   * not: the machine may be back before it is Down, as when it is the only manager. So does one
-   * that would get no successor.
+   * Whether the task moves because its machine shuts down. A task with local data stays, pinned or
+   * not: the machine may return before it is marked Down, as a sole manager does. A task that would
+   * not be restarted stays, too.
    */
   public static boolean isHandedOver(ClusterState state, Task task) {
     if (task.nodeId().filter(node -> shutsDown(state, node)).isEmpty()) {
@@ -118,7 +118,7 @@ public final class NodeStanding {
     }
     TaskData data = new TaskData(state, task);
     TaskSpec spec = state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
-    // With its container a node reports the image's volumes.
+    // A node reports the image's volumes only once the container exists.
     boolean knowsVolumes =
         task.status().containerStatus().filter(own -> !own.containerId().isEmpty()).isPresent();
     boolean hasData =
@@ -130,7 +130,7 @@ public final class NodeStanding {
         && (!hasData || TaskData.ignoresPins(data.policies()));
   }
 
-  /** Also of the kinds that cannot be pinned. */
+  /** Whether the mount may hold local data, including kinds that cannot be pinned. */
   private static boolean mayHoldData(Mount mount) {
     String source = mount.source().orElse("");
     return mount.kind().equals(Optional.of(MountType.BIND))

@@ -14,10 +14,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where the attempts of one replica follow each other: a numbered slot, or the node where a service
- * has one task on every node.
+ * The position of one replica, shared by its successive tasks: a numbered slot, or a node for a
+ * global service.
  *
- * @param slot 0 on a node; the slots of a job are numbered from 0, all others from 1
+ * @param slot 0 for a node; the slots of a job are numbered from 0, all others from 1
  * @param node the node of a global service's task, empty for a slot
  */
 public record Place(long slot, Optional<NodeId> node) implements Comparable<Place> {
@@ -33,12 +33,11 @@ public record Place(long slot, Optional<NodeId> node) implements Comparable<Plac
     return new Place(0, Optional.of(node));
   }
 
-  /** Whether the service has its places on nodes. */
+  /** Whether the service is global, so that its places are nodes. */
   public static boolean isOnNodes(Service service) {
     return service.spec().modeOrDefault().runsOnEachNode();
   }
 
-  /** The place of a task of the service. */
   public static Place of(Service service, Task task) {
     return isOnNodes(service) ? new Place(0, task.nodeId()) : inSlot(task.slot());
   }

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The local data of one task, as far as its spec and its own node tell. */
+/** The local data of one task, derived from its spec and its own node only. */
 public record TaskData(ClusterState state, Task task) {
-  /** The service's labels count, also for its older tasks. */
+  /** Returns the service's current policies, which also apply to its older tasks. */
   public Policies policies() {
     return service()
         .map(Service::policies)
@@ -29,7 +29,7 @@ public record TaskData(ClusterState state, Task task) {
     return task.serviceId().flatMap(state.services()::get);
   }
 
-  /** All that it mounts and that outlasts it. */
+  /** Returns all mounted local data that outlives the task. */
   public List<LocalData> mounted() {
     return Stream.concat(declared().stream(), kept().stream()).toList();
   }
@@ -45,7 +45,7 @@ public record TaskData(ClusterState state, Task task) {
         .orElse(List.of());
   }
 
-  /** Its anonymous volumes that the slot keeps. A node can name no other slot's. */
+  /** Returns the anonymous volumes that the slot keeps. Ignores reported names of other slots. */
   public List<LocalData> kept() {
     return task.anonymousVolumes().stream().filter(this::isOfSlot).map(LocalData::volume).toList();
   }
@@ -63,7 +63,7 @@ public record TaskData(ClusterState state, Task task) {
         && service().map(VolumePins::follows).orElse(true);
   }
 
-  /** What its own labels pin to the node where it starts. */
+  /** Returns the data that the service's own labels pin to the node where the task starts. */
   public List<LocalData> claimed() {
     Policies policies = policies();
 
@@ -76,8 +76,8 @@ public record TaskData(ClusterState state, Task task) {
   }
 
   /**
-   * @param unlabelled the answer without a label: pins of the slot outlast a rollback, and a client
-   *     that drops the label
+   * @param unlabelled the result if the label is absent; a slot's pins must survive a rollback, or
+   *     a client that drops the label
    */
   static boolean keepsAnonymous(Policies policies, boolean unlabelled) {
     return !ignoresPins(policies) && policies.volumeRules().keepsAnonymous().orElse(unlabelled);
@@ -87,13 +87,13 @@ public record TaskData(ClusterState state, Task task) {
     return policies.volumeRules().perNode() && !policies.pinned();
   }
 
-  /** Whether the next task of its slot must wait for its end, whatever the update's order is. */
+  /** Whether the slot's next task must wait for this one to end, even with start-first. */
   public boolean isSoleWriter() {
     Policies policies = policies();
     if (policies.volumeRules().overlap() || ignoresPins(policies)) {
       return false;
     }
-    // Until it runs, its node may not have told of its image's volumes.
+    // Until the task runs, its node may not have reported the image's volumes.
     return (keepsAnonymous(policies, false) && task.state().isBefore(TaskState.RUNNING))
         || (keepsAnonymous(policies, true) && !kept().isEmpty())
         || pinnedHere().anyMatch(LocalData::writable);
@@ -110,7 +110,7 @@ public record TaskData(ClusterState state, Task task) {
     return task.nodeId().flatMap(state.nodes()::get);
   }
 
-  /** What its node is told. */
+  /** Returns the pinned data that the agent must check and keep for this task. */
   public Optional<DataGuard> guard() {
     Node node = node().orElse(null);
     if (node == null || ignoresPins(policies())) {

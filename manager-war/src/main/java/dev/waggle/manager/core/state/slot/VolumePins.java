@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Which node has which pinned data: by its label, or until then by a task that is bound there. */
+/** Maps pinned data to its node: by the node's label, or before that by an assigned task. */
 public final class VolumePins {
   public static final int MOST_ON_A_NODE = 1_000;
 
@@ -46,7 +46,7 @@ public final class VolumePins {
     return pins;
   }
 
-  /** Where live tasks mount data without a pin: a deploy may pin a database after its backup. */
+  /** Locates data by live tasks' mounts: a backup job may start before its database is pinned. */
   public VolumePins inUse() {
     VolumePins pins = new VolumePins(state, claims);
     state.retainedSpecs().stream()
@@ -65,8 +65,8 @@ public final class VolumePins {
   }
 
   /**
-   * The node on which the task may run. One that was given up on a lost node counts no more, or
-   * nobody could take the pin off that node.
+   * Returns the node on which the task may be running. A stopping task on a lost node is ignored;
+   * otherwise the pin could never be removed from that node.
    */
   public static Optional<Node> boundTo(ClusterState state, Task task) {
     return task.nodeId()
@@ -75,7 +75,7 @@ public final class VolumePins {
         .flatMap(state.nodes()::get);
   }
 
-  /** Whether its tasks go where pinned data is that they mount, whoever has pinned it. */
+  /** Whether the service's tasks follow the pinned data that they mount, whoever pinned it. */
   public static boolean follows(Service service) {
     Policies policies = service.policies();
     return policies.pinned()
@@ -84,7 +84,7 @@ public final class VolumePins {
             && isSingle(service.spec()));
   }
 
-  /** A job, or one replica: nothing is lost if it does not spread. */
+  /** Whether the spec is a replicated job or has at most one replica, so it need not spread. */
   public static boolean isSingle(ServiceSpec spec) {
     return spec.modeOrDefault() instanceof ServiceMode.ReplicatedJob
         || (spec.isReplicated() && spec.replicas() <= 1);
@@ -116,7 +116,7 @@ public final class VolumePins {
         .toList();
   }
 
-  /** The same for a new task in that slot. */
+  /** Returns the data that would tie a new task in this slot to a node. */
   public List<LocalData> ties(Service service, long slot) {
     return ties(service, DataClaims.mounted(service.spec(), slot), slot);
   }
@@ -140,18 +140,18 @@ public final class VolumePins {
         .toList();
   }
 
-  /** Paths such as {@code /data} recur: one on a node that the spec excludes is not its own. */
+  /** Whether the path is pinned on a node that the spec excludes, and so is unrelated data. */
   public boolean isNamesake(ServiceSpec spec, LocalData data) {
     return data.isBind()
         && holder(data).filter(DataGroup.allowedFor(List.of(spec)).negate()).isPresent();
   }
 
-  /** Whether it has a node, or a pinned service will give it one. */
+  /** Whether the data has a node, or a pinned service will give it one. */
   public boolean isPinned(LocalData data) {
     return holders.containsKey(data.key()) || claims.has(data);
   }
 
-  /** Those of the data that have no node get this one. */
+  /** Assigns the node to each item of data that has none yet. */
   public void take(List<LocalData> data, Node node) {
     data.forEach(one -> take(one.key(), node));
   }

@@ -8,18 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The swarm at an earlier moment. What no row has touched since is as it is today; the rest is as
- * its rows tell. The state is for views only: what only deciders need is today's or empty.
+ * The swarm at an earlier time: the current state, with changed objects rewound by their history
+ * rows. It is for display only; fields that only deciders need are current or empty.
  *
- * @param unknown sentences about what the history cannot tell
- * @param over whether anything has happened since, so that later entries cannot alter it
+ * @param unknown sentences that describe what could not be reconstructed
+ * @param over whether there are later rows, so that new log entries cannot alter this result
  */
 public record Past(ClusterState state, Instant at, List<String> unknown, boolean over) {
   public Past {
     unknown = List.copyOf(unknown);
   }
 
-  /** Refused if the history does not reach the moment. */
+  /** Reconstructs the state. Refuses if the history does not go back far enough. */
   public static Verdict<Past> of(Traces traces) {
     return traces
         .refusal()

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What a view of the past says beside its rows.
+ * The time that a view of the past shows.
  *
- * @param unknown sentences about what the history cannot tell
+ * @param unknown sentences that describe what could not be reconstructed
  */
 public record PastMoment(Instant at, List<String> unknown) {
   public PastMoment {

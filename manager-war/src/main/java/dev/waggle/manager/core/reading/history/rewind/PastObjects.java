@@ -36,7 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Puts nodes, networks, secrets and configs back as they were. */
+/** Rewinds nodes, networks, secrets and configs to an earlier time. */
 record PastObjects(Draft draft, Unknowns unknowns) {
   void rewind(Traces traces) {
     traces.of(ObjectKind.NODE).forEach(trace -> draft.put(node(trace, traces.at())));
@@ -83,7 +83,7 @@ record PastObjects(Draft draft, Unknowns unknowns) {
                 .withDownSinceMillis(OptionalLong.empty()));
   }
 
-  /** A row that changes the spec shows the state that the node had before, too. */
+  /** Returns the node's status at the time. Without an earlier row, infers it from the next. */
   private NodeStatus status(Trace trace) {
     Optional<HistoryFacts> facts = trace.then().map(HistoryRow::facts);
     if (facts.isEmpty()) {

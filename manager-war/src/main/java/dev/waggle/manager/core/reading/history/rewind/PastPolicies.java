@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** As much of a service's policies at an earlier moment as its health depends on. */
+/** Reconstructs the part of a service's earlier policy state that its health depends on. */
 final class PastPolicies {
   private PastPolicies() {}
 
@@ -40,7 +40,7 @@ final class PastPolicies {
         Optional.empty());
   }
 
-  /** Rows do not name a task's run, and the completed tasks of earlier runs stay wanted. */
+  /** Judges by time: rows do not name the run, and completed tasks keep their desired state. */
   static boolean isOfEarlierRun(Service job, TaskRow task) {
     return task.state().isTerminal()
         && job.cron()

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Puts services and their tasks back as they were. */
+/** Rewinds services and their tasks to an earlier time. */
 final class PastServices {
   private final Draft draft;
   private final Unknowns unknowns;
@@ -77,7 +77,7 @@ final class PastServices {
     draft.putTasks(rewound);
   }
 
-  /** Without an earlier row a task had been as it was for long: running, or waiting for a node. */
+  /** Returns the task's row at the time. If there is none, infers RUNNING or PENDING. */
   private TaskRow then(Trace trace) {
     if (trace.then().isPresent()) {
       return new TaskRow(trace.then().get().unquoted());
@@ -134,7 +134,7 @@ final class PastServices {
                     row.facts().message().orElse("")));
   }
 
-  /** Its mode shows in its tasks, and its replicas are the slots with a task that was wanted. */
+  /** Rebuilds a removed service, inferring its mode and replicas from its tasks. */
   private Service removed(ServiceId id, Trace trace, List<TaskRow> tasks, Instant at) {
     unknowns.add(Unknowns.Kind.REMOVED, "service " + trace.name());
     boolean global = tasks.stream().anyMatch(task -> task.row().facts().slot().isEmpty());
@@ -194,7 +194,7 @@ final class PastServices {
                             : Optional.of(run)));
   }
 
-  /** A slot's oldest tasks are removed first, so this one is older than those that are left. */
+  /** Rebuilds a removed task as older than the rest of its slot: the oldest are removed first. */
   private Task removed(TaskId id, Service service, TaskRow then, Instant at) {
     long version = version(service, then.row().facts().image().orElse(""));
     return TaskBuilder.builder()
@@ -212,9 +212,7 @@ final class PastServices {
         .build();
   }
 
-  /**
-   * A spec that is no longer kept is today's with the image of then, under a version of its own.
-   */
+  /** Returns the spec version for an image. A lost spec is rebuilt from the current one. */
   private long version(Service service, String image) {
     List<String> key = key(service.id(), image);
     long version = versions.getOrDefault(key, draft.base().appliedIndex() + 1 + versions.size());

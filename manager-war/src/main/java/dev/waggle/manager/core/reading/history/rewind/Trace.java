@@ -9,7 +9,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What the history tells of one object that has changed since a moment. Told rows newest first. */
+/** The history of one object that changed after the requested time. Add rows newest first. */
 final class Trace {
   private final Map<String, String> earlierValues = new TreeMap<>();
   private final SortedSet<String> otherParts = new TreeSet<>();
@@ -21,7 +21,7 @@ final class Trace {
     since(newest);
   }
 
-  /** A row from after the moment. */
+  /** Adds a row from after the requested time. */
   void since(HistoryRow row) {
     after = row;
     for (ChangedPart part : ChangedPart.of(row)) {
@@ -31,19 +31,19 @@ final class Trace {
     }
   }
 
-  /** A row from before the moment; whether it is the first. */
+  /** Adds a row from before the requested time. Returns whether it is the first such row. */
   boolean until(HistoryRow row) {
     boolean first = before.isEmpty();
     before = before.or(() -> Optional.of(row));
     return first;
   }
 
-  /** The first row after the moment. */
+  /** Returns the first row after the requested time. */
   HistoryRow after() {
     return after;
   }
 
-  /** The row that shows the object as it was; a removal shows it as it was last. */
+  /** Returns the row that shows the object then: the last earlier row, or else its removal. */
   Optional<HistoryRow> then() {
     return before.or(() -> Optional.of(after).filter(HistoryRow::isRemoval));
   }
@@ -52,17 +52,17 @@ final class Trace {
     return then().orElse(after).facts().name().orElse("");
   }
 
-  /** When it was changed last before the moment, if that is known. */
+  /** Returns the time of the last change before the requested time, if known. */
   Optional<Instant> changedAt() {
     return before.map(HistoryRow::at);
   }
 
-  /** The value at the moment of a part that has changed since. */
+  /** Returns the earlier value of a part that has changed since. */
   Optional<String> valueOf(String part) {
     return Optional.ofNullable(earlierValues.get(part));
   }
 
-  /** The parts that have changed since, and whose values no row has. */
+  /** Returns the changed parts whose earlier values were not recorded. */
   SortedSet<String> otherParts() {
     return otherParts;
   }

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What has changed since a moment, read from now backwards. It reads on behind the moment until it
- * has the last earlier row of each changed object. An object that was created since is forgotten at
- * its first row, so memory is bounded by the objects that existed at one time.
+ * The objects that changed after a requested time, found by reading the history backwards. Reading
+ * continues until each has its last earlier row. Objects created later are dropped at their
+ * creation row, so memory is bounded by the objects that existed at one time.
  */
 public final class Traces {
   /** Twice what a history holds by default. */
@@ -48,7 +48,7 @@ public final class Traces {
   }
 
   /**
-   * Reads as far as it must.
+   * Reads only as many rows as needed.
    *
    * @param newestFirst the rows up to the last entry of {@code now}
    */
@@ -61,7 +61,7 @@ public final class Traces {
     return traces;
   }
 
-  /** The order of the log counts: the clocks of two leaders need not agree. */
+  /** Returns whether to read on. Log order decides, since leaders' clocks may disagree. */
   private boolean take(HistoryRow row) {
     oldest = Optional.of(row.at());
     if (!reached && row.at().isAfter(at)) {
@@ -98,7 +98,7 @@ public final class Traces {
     return Optional.ofNullable(KINDS.get(row.type())).map(kind -> new ObjectRef(kind, row.id()));
   }
 
-  /** Why the moment cannot be shown, if the history does not reach it. */
+  /** Returns a rejection if the history does not go back to the requested time. */
   Optional<Rejection> refusal() {
     if (reached) {
       return Optional.empty();
@@ -120,7 +120,7 @@ public final class Traces {
                 : "the history of this manager begins at " + first + ": use a later time"));
   }
 
-  /** Those of a kind that existed at the moment and have changed since. */
+  /** Returns the objects of a kind that existed at the requested time and changed since. */
   List<Trace> of(ObjectKind kind) {
     return changed.entrySet().stream()
         .filter(one -> one.getKey().kind() == kind)
@@ -128,7 +128,7 @@ public final class Traces {
         .toList();
   }
 
-  /** What exists now and did not then. */
+  /** Returns the existing objects that were created after the requested time. */
   List<ObjectRef> created() {
     return created;
   }

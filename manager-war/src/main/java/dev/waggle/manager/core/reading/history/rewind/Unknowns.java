@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** What the history cannot tell of a moment, in a few sentences however many objects there are. */
+/** Summarizes in a few sentences what could not be reconstructed from the history. */
 final class Unknowns {
   private static final int NAMED = 5;
 

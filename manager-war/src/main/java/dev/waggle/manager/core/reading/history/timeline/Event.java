@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A row, and the slots that changed because of it.
+ * A history row, and the slot changes that it caused.
  *
- * @param head of a task if nothing else has caused the moves; then it is their newest row
+ * @param head the cause; if there is none, the newest task row of the changes
  */
 record Event(HistoryRow head, List<Move> moves) {
   private static final Comparator<Move> LISTED =

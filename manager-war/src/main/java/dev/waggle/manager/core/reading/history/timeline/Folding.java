@@ -19,7 +19,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Puts the rows of tasks beneath what caused them. Rows do not name their cause, so it is the
+ * Groups task rows under the event that caused them. Rows do not name their cause, so it is the
  * nearest earlier one that fits:
  *
  * <ul>
@@ -30,14 +30,14 @@ import java.util.stream.Collectors;
  *       quiet in between.
  * </ul>
  *
- * <p>It is told entries newest first, and keeps moves open until it meets their cause. A service's
- * failures are one event until something else happens, so a crash loop is one row.
+ * <p>Log entries are added newest first. Slot changes stay open until their cause is found. A
+ * service's failures are one event until something else happens, so a crash loop is one row.
  */
 final class Folding {
   private static final Duration QUIET = Duration.ofMinutes(2);
   private static final Duration RIGHT_AWAY = Duration.ofSeconds(10);
 
-  /** What is open of one service. */
+  /** One service's slot changes whose cause has not been found yet. */
   private static final class Open {
     private final Map<String, Move> moves = new LinkedHashMap<>();
 
@@ -57,12 +57,12 @@ final class Folding {
     this.closed = closed;
   }
 
-  /** Whether a page that ends here would part tasks from their cause. */
+  /** Whether ending the page here would separate task rows from their cause. */
   boolean isOpen() {
     return !open.isEmpty();
   }
 
-  /** Closes what nothing of that time or before can have caused. */
+  /** Closes the changes that are too recent to have a cause at or before this time. */
   void reach(Instant time) {
     for (Iterator<Open> all = open.values().iterator(); all.hasNext(); ) {
       Open service = all.next();
@@ -74,7 +74,7 @@ final class Folding {
     }
   }
 
-  /** The rows of one entry. Tasks come first: a removal is written behind the changes it causes. */
+  /** Adds one log entry's rows. Tasks go first: a removal is logged after its effects. */
   void add(List<HistoryRow> entry) {
     entry.stream().filter(row -> row.type().equals("task")).map(TaskRow::new).forEach(this::task);
     // The object that takes over a name is part of the replacement.
@@ -121,7 +121,7 @@ final class Folding {
         later.ifPresent(service.failures::add);
       }
     } else if (service.failed.contains(row.id())) {
-      return; // the start of a task whose failure is told
+      return; // the start of a task whose failure is already listed
     } else if (later.isPresent()) {
       later.get().add(task);
     } else {

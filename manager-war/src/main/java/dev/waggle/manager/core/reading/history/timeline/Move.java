@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** What became of one slot in a run of rows. It is told them newest first. */
+/** The net change of one slot over consecutive history rows, which are added newest first. */
 final class Move {
   /** In the order in which they are listed: what needs attention comes first. */
   enum Outcome {
@@ -36,10 +36,10 @@ final class Move {
   private final Set<String> nodes = new HashSet<>();
   private final TaskRow newest;
 
-  /** The newest row of the task that stands for the slot in the end. */
+  /** The newest row of the slot's final task. */
   private TaskRow last;
 
-  /** The newest row of the oldest task that had to go. */
+  /** The newest row of the oldest replaced task. */
   private Optional<TaskRow> former = Optional.empty();
 
   private Instant began;

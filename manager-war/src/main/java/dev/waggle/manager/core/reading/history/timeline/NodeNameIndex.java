@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Rows name nodes by id. People know them by name, also after their removal. */
+/** Resolves the node ids in history rows to hostnames, including those of removed nodes. */
 final class NodeNameIndex {
   private static final int SHORT_ID = 12;
   private static final String NODE = "node ";
@@ -22,9 +22,7 @@ final class NodeNameIndex {
     this.state = state;
   }
 
-  /**
-   * A node's removal is its newest row, so a reader that goes backwards learns the name in time.
-   */
+  /** Remembers a node's name. Read backwards, its removal comes before all its other rows. */
   void learn(HistoryRow row) {
     if (row.type().equals("node")) {
       row.facts()
@@ -46,7 +44,7 @@ final class NodeNameIndex {
         .orElseGet(() -> seen.getOrDefault(id, id.substring(0, SHORT_ID)));
   }
 
-  /** As "anna @ host1". */
+  /** Returns the row's author and node, such as "anna @ host1". */
   Optional<String> who(HistoryRow row) {
     return row.by()
         .map(Words::actor)
@@ -58,14 +56,14 @@ final class NodeNameIndex {
             });
   }
 
-  /** As "anna"; a policy is nobody. */
+  /** Returns the client who made the change, such as "anna"; empty for a policy. */
   Optional<String> subject(HistoryRow row) {
     return who(row)
         .filter(any -> row.wasAsked())
         .map(who -> who.contains(" @ ") ? who.substring(0, who.lastIndexOf(" @ ")) : who);
   }
 
-  /** As "web.3"; the task of a global service, which has a node's id there, as "web". */
+  /** Returns a task's name, such as "web.3", or just "web" for a global service. */
   static String task(HistoryRow row) {
     String name = row.facts().name().orElse(row.id());
     return row.facts().slot().isPresent() ? name : service(row);

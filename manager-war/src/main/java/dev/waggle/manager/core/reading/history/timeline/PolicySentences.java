@@ -6,11 +6,11 @@ import dev.waggle.model.policy.Label;
 import java.util.List;
 import java.util.Optional;
 
-/** The sentences for what policies have done. Each is empty for any other row. */
+/** Formats the history rows that policies caused. Each method returns empty for other rows. */
 final class PolicySentences {
   private PolicySentences() {}
 
-  /** Of a row in which no client changes the spec. */
+  /** Formats a service's row in which no client changed the spec. */
   static Optional<String> service(PolicyRow act, String name) {
     String message = act.message();
     if (PolicyRow.isWait(message)) {

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** One row as one sentence. It holds no time: the reader has that beside it. */
+/** Formats a history row as one sentence, without its time, which is shown separately. */
 record Sentences(NodeNameIndex names) {
   private static final int SHORT_DIGEST = "@sha256:".length() + 12;
 
@@ -39,7 +39,7 @@ record Sentences(NodeNameIndex names) {
     };
   }
 
-  /** Whether the row tells of something that went wrong. */
+  /** Whether the row records a problem. */
   static boolean isTrouble(HistoryRow row) {
     String state = row.facts().state().orElse("");
     boolean ownDoing = !row.wasAsked() && !row.isRemoval();
@@ -168,7 +168,7 @@ record Sentences(NodeNameIndex names) {
     return did(row, verb, object, object);
   }
 
-  /** Without anybody who asked for it, the object is the subject. */
+  /** Returns "anna removed X", or "X was removed" if no client requested the change. */
   private String did(HistoryRow row, String verb, String object, String asSubject) {
     return names
         .subject(row)

@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A page of the history that the database cannot select, because it depends on sentences or on
- * other rows. Pure.
+ * Filters and pages the history in memory, where the database cannot because the result depends on
+ * sentences or on other rows. Has no side effects.
  *
- * @param state gives nodes their names
- * @param by part of who asked, whatever its case
- * @param text part of a sentence, name or id, whatever its case
- * @param type of the events; rows of tasks are read in any case
+ * @param state used to resolve node names
+ * @param by a case-insensitive substring of the author
+ * @param text a case-insensitive substring of a sentence, name or id
+ * @param type the type of the events; task rows are always read
  */
 public record Stories(
     ClusterState state,
@@ -31,7 +31,7 @@ public record Stories(
   /** A request reads no more rows than this, and the rest of the last entry. */
   public static final int MOST_ROWS = 50_000;
 
-  /** So many more events a page takes while it looks for the cause of its last tasks. */
+  /** How many events a page may exceed its limit by, to include the cause of its last tasks. */
   private static final int OVERRUN = 100;
 
   private static final Comparator<HistoryKey> IN_ORDER =
@@ -40,7 +40,7 @@ public record Stories(
           .thenComparingLong(HistoryKey::index)
           .thenComparingInt(HistoryKey::position);
 
-  /** The rows that match, as they are. */
+  /** Returns the matching rows, ungrouped. */
   public HistoryPage rows(Iterator<HistoryRow> newestFirst) {
     NodeNameIndex names = new NodeNameIndex(state);
     List<HistoryRow> found = new ArrayList<>();

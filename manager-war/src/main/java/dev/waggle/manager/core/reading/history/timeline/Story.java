@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An event: all that its {@link HistoryRow} has, and the same in words.
+ * A history event for display: the fields of its {@link HistoryRow}, plus a sentence.
  *
- * @param who {@code by}, with the node's name for its id
+ * @param who {@code by}, with the node's id replaced by its name
  * @param trouble whether something went wrong
- * @param tasks those that changed because of it
+ * @param tasks the tasks that changed because of the event
  */
 public record Story(
     HistoryKey key,
@@ -27,10 +27,10 @@ public record Story(
     Optional<FoldedTasks> tasks) {
 
   /**
-   * Tasks beneath an event.
+   * The task changes grouped under an event.
    *
-   * @param text what became of all of them
-   * @param lines a sentence for each of the first
+   * @param text a summary of all the changes
+   * @param lines a sentence for each of the first changes
    */
   public record FoldedTasks(int total, String text, List<String> lines) {
     static final int LINES = 20;
