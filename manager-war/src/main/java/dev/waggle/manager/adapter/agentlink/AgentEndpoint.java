@@ -24,9 +24,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * The agents' sessions over HTTP: opening one, and statuses; heartbeats and the assignment stream
- * are the gate's. Requests wait without a thread; answers are written by a few threads of this
- * class.
+ * Opens agent sessions and receives task statuses. The gate itself serves heartbeats and the
+ * assignment stream. Requests wait without a thread; a small pool writes the responses.
  */
 @WebServlet(urlPatterns = Paths.AGENT + "/*", asyncSupported = true)
 public final class AgentEndpoint extends HttpServlet {
@@ -152,11 +151,11 @@ public final class AgentEndpoint extends HttpServlet {
     try {
       writers.execute(writing);
     } catch (RejectedExecutionException e) {
-      // The application ends, and its connections with it.
+      // The application is shutting down, which closes its connections.
     }
   }
 
-  /** Where another manager leads, that is all that the agent has to know. */
+  /** Points the agent to the leader if another manager leads; else sends the rejection. */
   private void refuse(HttpServletResponse response, Rejection rejection) throws IOException {
     Optional<ManagerAddress> leader = dispatch.elsewhere();
     if (leader.isPresent()) {
@@ -195,7 +194,7 @@ public final class AgentEndpoint extends HttpServlet {
     return (info.startsWith("/") ? info.substring(1) : info).split("/");
   }
 
-  /** The session that a path {@code session/ID/…} names; none for what is no id at all. */
+  /** Returns the session id in the path {@code session/ID/…}; empty if it is malformed. */
   private static Optional<SessionId> session(String[] path) {
     return path.length == 3 && path[0].equals(SESSION) && Ids.isWellFormed(path[1])
         ? Optional.of(new SessionId(path[1]))

@@ -30,7 +30,7 @@ final class Answers {
     response.setStatus(HttpServletResponse.SC_NO_CONTENT);
   }
 
-  /** A refusal: a status below 500 says that asking again is of no use. */
+  /** Sends a rejection. A status below 500 tells the agent not to retry. */
   static void refuse(HttpServletResponse response, Rejection rejection) throws IOException {
     fail(response, status(rejection), rejection.message());
   }

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The leader's calls of secret drivers. Each has a thread of its own, so it holds up no other. */
+/** The leader's calls to secret drivers. Each runs on its own thread, so none blocks another. */
 public final class DriverCalls {
   static final int MOST_OF_SECRET = 8;
   private static final int MOST_OF_DRIVER = 32;
 
-  /** Not final: the agent hears by its assignments if the task is to stop. */
+  /** A retryable answer: if the task should stop, the agent's assignments will say so. */
   private static final SecretValue NOT_DUE =
       SecretValue.later("the leader does not expect this node to start the task with it");
 
@@ -31,7 +31,7 @@ public final class DriverCalls {
     this.drivers = drivers;
   }
 
-  /** Does not block, and answers once. */
+  /** Fetches a secret's value without blocking. Calls {@code answer} exactly once. */
   void ask(NodeId node, SecretValue.Wanted wanted, Consumer<SecretValue> answer) {
     Optional<DriverRequest> request;
     try {
@@ -52,7 +52,7 @@ public final class DriverCalls {
     Threads.daemon("waggle-secret-driver", () -> answer.accept(call(node, wanted, limits))).start();
   }
 
-  /** Decides again with a quorum: a deposed leader must not serve a task that has ended. */
+  /** Checks again with a quorum read: a deposed leader must not serve a task that has ended. */
   private SecretValue call(NodeId node, SecretValue.Wanted wanted, Map<Object, Integer> limits) {
     try {
       return DriverRequest.of(proposals.read(), node, wanted)

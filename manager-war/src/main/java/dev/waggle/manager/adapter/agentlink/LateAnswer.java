@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A request that waits without a thread. It is answered once: with the result, or at its timeout
- * with 503, when whoever had to answer is gone.
+ * The response to an asynchronous request. It is sent once: with the result, or with 503 if no
+ * result arrives before the timeout.
  */
 final class LateAnswer implements AsyncListener {
   private static final long LIMIT_MILLIS = 10_000;
@@ -22,7 +22,6 @@ final class LateAnswer implements AsyncListener {
     this.async = async;
   }
 
-  /** Writes an answer. */
   @FunctionalInterface
   interface Body {
     void write(HttpServletResponse response) throws IOException;
@@ -40,7 +39,7 @@ final class LateAnswer implements AsyncListener {
     return answer;
   }
 
-  /** Answers, unless that is done. */
+  /** Sends the response, unless one was sent already. */
   void give(Body body) {
     if (!given.compareAndSet(false, true)) {
       return;
@@ -48,7 +47,7 @@ final class LateAnswer implements AsyncListener {
     try {
       body.write((HttpServletResponse) async.getResponse());
     } catch (IOException e) {
-      // The agent has gone; it asks again.
+      // The agent has disconnected and will retry.
     } finally {
       async.complete();
     }

@@ -10,33 +10,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Asks a machine's kernel for a sign of life: a TCP connect that sends no byte. Accepted or
- * refused, the machine lives; anything else, or nothing within a second, says nothing.
+ * Checks whether a machine is alive, by a TCP connect that sends no data. An accepted or refused
+ * connection means alive. Any other error, or a timeout of one second, proves nothing.
  */
 public final class Prober {
   private static final int LIMIT_MILLIS = 1_000;
 
   private Prober() {}
 
-  /**
-   * For each machine, whether anything answered; blocks for a second at most.
-   *
-   * @param addresses host and port
-   */
+  /** Returns for each {@code host:port} whether it responded. Blocks for a second at most. */
   public static List<Boolean> answer(List<String> addresses) {
     List<CompletableFuture<Boolean>> probes = addresses.stream().map(Prober::probe).toList();
     return probes.stream().map(CompletableFuture::join).toList();
   }
 
   /**
-   * One probe, without a thread that waits; it blocks only to resolve a name. Fails if this machine
-   * has no socket to spare, which says nothing of the other one.
+   * Probes one address asynchronously; blocks only to resolve a name. The future fails if no local
+   * socket can be opened, which says nothing about the remote machine.
    */
   public static CompletableFuture<Boolean> probe(String address) {
     int colon = address.lastIndexOf(':');
     String host = address.substring(0, Math.max(colon, 0)).replaceAll("[\\[\\]]", "");
     if (host.isEmpty()) {
-      return CompletableFuture.completedFuture(false); // it would be this machine that answers
+      return CompletableFuture.completedFuture(false); // an empty host means localhost
     }
     AsynchronousSocketChannel socket;
     try {
@@ -60,7 +56,7 @@ public final class Prober {
     try {
       socket.close();
     } catch (IOException e) {
-      // It has carried nothing.
+      // No data was sent, so none is lost.
     }
   }
 
@@ -72,8 +68,8 @@ public final class Prober {
     }
 
     /**
-     * Refused is an answer: the kernel's own time-out, the other cause of that exception, takes
-     * longer than our limit. The message cannot tell, it is in the machine's language.
+     * Treats a ConnectException as "refused", so the machine is alive. Its other cause, the
+     * kernel's timeout, takes longer than ours. The message is localized and cannot be used.
      */
     @Override
     public void failed(Throwable cause, CompletableFuture<Boolean> answer) {

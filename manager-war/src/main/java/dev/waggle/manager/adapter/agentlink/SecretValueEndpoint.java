@@ -13,7 +13,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Where agents ask for the values of secrets that have a driver. */
+/** Serves agents the values of secrets that have a driver. */
 @WebServlet(urlPatterns = Paths.SECRET_VALUE, asyncSupported = true)
 public final class SecretValueEndpoint extends HttpServlet {
   private static final long serialVersionUID = 1L;

@@ -32,15 +32,12 @@ final class Writers implements Executor {
   private final ThreadPoolExecutor pool =
       new ThreadPoolExecutor(FEW, FEW, 30, TimeUnit.SECONDS, waiting, this::thread);
 
-  /**
-   * @param nanoTime as {@link System#nanoTime}
-   */
   Writers(LongSupplier nanoTime) {
     this.nanoTime = nanoTime;
     pool.allowCoreThreadTimeOut(true);
   }
 
-  /** The same, waiting since a known time. */
+  /** A queued write, with the time at which it was queued. */
   private record Writing(Runnable what, long since) implements Runnable {
     @Override
     public void run() {
@@ -49,7 +46,7 @@ final class Writers implements Executor {
   }
 
   /**
-   * Writes soon, on one of the threads.
+   * Queues a write, and grows the pool if the queue is stuck.
    *
    * @throws RejectedExecutionException after {@link #end}
    */
@@ -97,7 +94,7 @@ final class Writers implements Executor {
         });
   }
 
-  /** Takes nothing more; waits a moment for what was given before. */
+  /** Rejects new writes, and waits up to two seconds for the queued ones. */
   void end() {
     pool.shutdown();
     try {

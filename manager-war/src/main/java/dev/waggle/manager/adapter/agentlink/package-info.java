@@ -1,4 +1,4 @@
-/** Where agents talk to the leader: sessions over HTTP, probes of machines. */
+/** The leader's link to the agents: sessions over HTTP, and TCP probes of their machines. */
 @NullMarked
 package dev.waggle.manager.adapter.agentlink;
 

@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The node's outside listeners: the local unix socket, the cluster port with mutual TLS, the
  * console's port, and the metrics port. The first three lead to the server on loopback, to the
- * leader or to the host's engine, see {@code Routes}. Each listener is opened and closed by itself,
- * as often as wanted. Safe for use by several threads.
+ * leader or to the host's engine, see {@code Routes}. The listeners are opened and closed
+ * independently. Thread-safe.
  */
 public final class Gate implements AutoCloseable {
   private static final Duration ENGINE_PERIOD = Duration.ofSeconds(5);
@@ -77,10 +77,10 @@ public final class Gate implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Begins no thread before a listener is opened.
+   * Creates a gate. No thread starts until a listener is opened.
    *
-   * @param secret what the server behind knows the gate by, see {@link GateFilter}
-   * @throws GateException if this platform lacks what the gate is built on
+   * @param secret authenticates the gate to the application server, see {@link GateFilter}
+   * @throws GateException if this platform has no epoll
    */
   public Gate(GateConfig config, GateSecret secret) {
     this(config, secret, GateLimits.forHeap(Hosting.heap()));
@@ -144,7 +144,7 @@ public final class Gate implements AutoCloseable {
     return openLocal(socket, Optional.empty());
   }
 
-  /** The same with mode 0660 and this group, if one is given. */
+  /** Like {@link #openLocal(Path)}, but with mode 0660 and the group, if one is given. */
   public CompletionStage<@Nullable Void> openLocal(Path socket, Optional<GroupPrincipal> group) {
     SocketListener listener = new SocketListener(socket, Optional.empty(), context, accepting, io);
     synchronized (this) {
@@ -166,14 +166,14 @@ public final class Gate implements AutoCloseable {
   }
 
   /**
-   * Opens the socket that containers get which ask for the engine's, and gives it to those that are
-   * made from now on. Blocks for a moment.
+   * Opens the socket for containers. From now on, a new container that mounts the engine's socket
+   * gets this one instead. Blocks briefly.
    *
-   * @throws GateException if it cannot be made: containers then get the engine's own
+   * @throws GateException if it cannot be created; containers then get the engine's socket
    */
   public void openForContainers(SharedSocket socket) {
     try {
-      // Whoever gets this far, in a container, is kept out by the socket itself.
+      // The directory may be public: the socket's own mode controls access.
       Files.createDirectories(socket.directory());
       Files.setPosixFilePermissions(
           socket.directory(), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -194,17 +194,17 @@ public final class Gate implements AutoCloseable {
   }
 
   /**
-   * Lets the nodes of the swarm offer calls, and clients read logs through them. The same state
-   * names the networks of containers.
+   * Accepts reverse connections (calls) from the nodes in this state, through which clients read
+   * logs. The state also supplies the names of the containers' networks.
    *
-   * @param state as this manager has applied it, empty on a worker; must not block
+   * @param state this manager's applied state, empty on a worker; must not block
    */
   public void callNodesOf(Supplier<Optional<ClusterState>> state) {
     calls.follow(state);
     networks.follow(state);
   }
 
-  /** Asks nodes for their data, through the calls that they offer. */
+  /** Returns the means to query nodes for their local data, over their reverse connections. */
   public NodeDisks disks() {
     return calls.disks();
   }
@@ -219,11 +219,11 @@ public final class Gate implements AutoCloseable {
   }
 
   /**
-   * Binds the cluster port at once, so that a port that is taken is known at once, and lets clients
-   * in as soon as the server answers.
+   * Binds the cluster port at once, so that a port in use fails early. Accepts clients as soon as
+   * the server answers.
    *
    * @param listen the address; port 0 takes a free one
-   * @return completes with the address when clients are let in
+   * @return completes with the address when clients are accepted
    * @throws GateException if the port cannot be bound
    */
   public CompletionStage<InetSocketAddress> openCluster(InetSocketAddress listen) {
@@ -256,7 +256,7 @@ public final class Gate implements AutoCloseable {
     return clusterListener.map(ClusterListener::address);
   }
 
-  /** Closes the cluster port and every connection that came through it; waits for that. */
+  /** Closes the cluster port and all its connections, and waits until they are closed. */
   public void closeCluster() {
     Optional<ClusterListener> listener;
     synchronized (this) {
@@ -281,7 +281,7 @@ public final class Gate implements AutoCloseable {
     return listener.address();
   }
 
-  /** Closes the console's port and every connection that came through it; waits for that. */
+  /** Closes the console's port and all its connections, and waits until they are closed. */
   public void closeConsole() {
     Optional<ConsoleListener> listener;
     synchronized (this) {

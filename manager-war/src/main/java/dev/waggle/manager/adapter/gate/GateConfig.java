@@ -16,22 +16,22 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * What the gate asks of the rest of the node. Every supplier is asked anew for each connection, so
- * that certificates and addresses can change while the listeners are open; none may block.
+ * The gate's dependencies on the rest of the node. Suppliers are queried for each connection, so
+ * certificates and addresses can change while the listeners are open. None may block.
  *
- * @param server the server that the gate stands before
+ * @param server the application server behind the gate
  * @param engine the host's container engine
- * @param leaders who leads
- * @param managers whose manager's certificate still counts, asked for each request
- * @param heartbeats who takes those of the nodes
- * @param assignments who writes to the nodes' streams
- * @param events what the streams of events read
+ * @param leaders knows the current leader
+ * @param managers checks on each request whether a manager's certificate still counts
+ * @param heartbeats receives the nodes' heartbeats
+ * @param assignments feeds the nodes' assignment streams
+ * @param events feeds the event streams
  * @param serverTls the node's certificate, and the CA that clients' certificates are checked
  *     against; empty before the node has one
- * @param clientTls the same for connections to the leader
- * @param certificates what those are worth that clients show
- * @param clients who may use the API from another machine
- * @param people who has a session of the console
+ * @param clientTls like {@code serverTls}, for connections to the leader
+ * @param certificates checks the certificates that callers present
+ * @param clients the remote clients that may use the API
+ * @param people the console's sessions
  * @param swarm the id of this node's swarm; empty outside of one
  * @param data the node's data directory; empty for a gate without an agent
  */

@@ -24,17 +24,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses every request that did not come through the gate, as if nothing were here: the server's
- * own port on loopback would otherwise be open to each user of the host.
+ * Refuses every request that did not come through the gate, with a 404: the server's own port on
+ * loopback would otherwise be open to each user of the host.
  *
- * <p>The secret is the servlet context's attribute {@link #SECRET}; as long as it is missing all is
- * refused. To what lies behind, the caller is the request's principal: its name is {@code local
+ * <p>The secret is the servlet context's attribute {@link #SECRET}; until it is set, all requests
+ * are refused. The application sees the caller as the request's principal: its name is {@code local
  * uid=0 pid=123}, {@code node ID manager|worker CLUSTER}, {@code client NAME KEY}, {@code person
  * NAME ROLE …} or {@code anonymous ADDRESS}, its roles are {@code local}, {@code manager}, {@code
- * worker}, {@code client}, and the console's as {@link Caller#has} says. For a node's request that
- * a manager forwards, that is the node, not the manager.
+ * worker}, {@code client}, and the console's as {@link Caller#has} says. If a manager forwards a
+ * node's request, the principal is that node.
  *
- * <p>A person's request waits here for its session's turn ({@link SessionThreads}).
+ * <p>A console request waits here while its session is at its limit ({@link SessionThreads}).
  */
 @WebFilter(urlPatterns = "/*", asyncSupported = true)
 public final class GateFilter implements Filter {
@@ -42,9 +42,9 @@ public final class GateFilter implements Filter {
   public static final String SECRET = "dev.waggle.gate.secret";
 
   /**
-   * The attribute of a request that says for whom it is: {@code uid 0} on this node, {@code uid 0 @
-   * NODE} on another, {@code client NAME}, {@code anna @ HOST} or {@code node NODE}; not set for
-   * somebody unknown.
+   * The request attribute that names the caller: {@code uid 0} on this node, {@code uid 0 @ NODE}
+   * on another, {@code client NAME}, {@code anna @ HOST} or {@code node NODE}. Not set for an
+   * anonymous caller.
    */
   public static final String ACTOR = "dev.waggle.gate.actor";
 
@@ -95,7 +95,7 @@ public final class GateFilter implements Filter {
             || isThisMachine(request.getRemoteAddr(), request.getLocalAddr()));
   }
 
-  /** A shared server's port is public, and a log of its requests may tell the secret. */
+  /** Needed on a shared server: its port is public, and its access log may leak the secret. */
   static boolean isThisMachine(String peer, String own) {
     return peer.startsWith("127.") || peer.equals(own);
   }

@@ -50,8 +50,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The one list of all that the gate does with requests beyond forwarding them. {@code Routes} has
- * decided before who may send a request, and whether it is the engine's or the swarm's.
+ * The table of all handlers, which do more with a request than forward it. They run after {@code
+ * Routes} has authorized the request and assigned it to the engine or the swarm.
  */
 final class Handlers {
   private static final String CREATE_CONTAINER = "POST /containers/create";
@@ -105,7 +105,7 @@ final class Handlers {
             engine("POST /networks/*/disconnect", new NetworkDisconnect()),
             engine("GET /containers/json", new ContainerList(networks)),
 
-            // The same for volumes
+            // The host's volumes and the swarm's as one list
             engine("GET /volumes", ClusterVolumes::list),
             engine("GET /volumes/*", ClusterVolumes::inspect),
             engine("POST /volumes/create", ClusterVolumes::create),

@@ -18,13 +18,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the server on loopback answers for us. It listens long before the application is
- * loaded, and a listener that is open earlier would answer 404.
+ * Waits until the application server serves the API. The server listens long before the application
+ * is deployed, and until then the gate's clients would get 404.
  */
 final class ServerProbe {
   private static final Duration PERIOD = Duration.ofMillis(50);
 
-  /** The first answer needs a second of a processor, which a busy machine gives in minutes. */
+  /** The first response needs a second of CPU time, which can take minutes on a busy machine. */
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private final LocalServer server;
@@ -38,7 +38,7 @@ final class ServerProbe {
   /** Completes at the first good answer to {@code /_ping}; fails with a {@link GateException}. */
   CompletionStage<@Nullable Void> answers(EventExecutor timer) {
     CompletableFuture<@Nullable Void> ready = new CompletableFuture<>();
-    // Not kept: its thread ends when the client is forgotten.
+    // Not a field: the client's thread ends only when the client is garbage collected.
     HttpCalls client = new HttpCalls(Optional.empty(), Duration.ofSeconds(2), HttpCalls.MOST_BYTES);
     ask(client, ready, timer, System.nanoTime() + PATIENCE.toNanos());
     return ready;

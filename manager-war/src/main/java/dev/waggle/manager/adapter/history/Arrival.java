@@ -5,15 +5,15 @@ import dev.waggle.manager.core.reading.history.HistoryRow;
 import java.util.List;
 
 /**
- * What reached the history of the log: an entry with its rows, of which there may be none, or a
- * snapshot that stands for the entries up to its index.
+ * An applied log entry with its history rows (possibly none), or a snapshot that replaces the
+ * entries up to its index.
  */
 record Arrival(HistoryLine line, long index, boolean snapshot, List<HistoryRow> rows) {
   Arrival {
     rows = List.copyOf(rows);
   }
 
-  /** What it counts in the queue. */
+  /** Returns how much it counts against the queue's limit. */
   int weight() {
     return rows.size() + 1;
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What waits to be written, with a limit: who brings something never waits. Not by interrupts,
- * since they would close the database's file. Thread-safe.
+ * A bounded queue of entries that await writing to the history. Producers never block. Waits are
+ * not ended by interrupts, which would close the database's file. Thread-safe.
  */
 final class ArrivalQueue {
   private final int limit;
@@ -16,25 +16,25 @@ final class ArrivalQueue {
   private int weight;
   private int wanted = 1;
 
-  // Arrivals since the beginning, each number at most the one above it:
+  // Running totals of arrivals: offered >= taken >= settled.
   private long offered;
   private long taken;
   private long settled;
 
-  /** Somebody waits for as many of them. */
+  /** A reader waits until this many arrivals are settled. */
   private long urgent;
 
   private boolean woken;
   private boolean closed;
 
   /**
-   * @param limit most rows and entries
+   * @param limit the maximum number of rows plus entries
    */
   ArrivalQueue(int limit) {
     this.limit = limit;
   }
 
-  /** False, and nothing is kept, where there is no room; an arrival alone always has room. */
+  /** Adds the arrival. Returns false if full or closed. An empty queue accepts any size. */
   synchronized boolean offer(Arrival arrival) {
     if (closed || weight > 0 && weight + arrival.weight() > limit) {
       return false;
@@ -49,9 +49,9 @@ final class ArrivalQueue {
   }
 
   /**
-   * Takes what is waiting of one line, about so many rows. Waits for something, and then a moment
-   * for more of it, unless somebody wants to read it; the list is empty if nothing came, or it was
-   * woken or closed.
+   * Takes a batch of about {@code rows} rows of one log. Waits for a first arrival, then briefly
+   * for more unless a reader is waiting. Returns an empty list if nothing has arrived by the
+   * timeout, {@link #wake} or {@link #close}.
    */
   synchronized List<Arrival> take(int rows, long waitMillis, long gatherMillis)
       throws InterruptedException {
@@ -63,7 +63,7 @@ final class ArrivalQueue {
     return poll(rows);
   }
 
-  /** The same without waiting. */
+  /** Like {@link #take}, without waiting. */
   synchronized List<Arrival> poll(int rows) {
     List<Arrival> batch = new ArrayList<>();
     int heavy = 0;
@@ -79,13 +79,13 @@ final class ArrivalQueue {
     return batch;
   }
 
-  /** All that was taken is done with: written down, or left out for good. */
+  /** Marks all taken arrivals as settled: written or dropped. */
   synchronized void settled() {
     settled = taken;
     notifyAll();
   }
 
-  /** Waits until all that came before this call is done with, or so long; no more is gathered. */
+  /** Waits until all earlier arrivals are settled, or the timeout. Cuts batching short. */
   synchronized void settle(long millis) throws InterruptedException {
     long before = offered;
     urgent = Math.max(urgent, before);
@@ -108,7 +108,7 @@ final class ArrivalQueue {
     }
   }
 
-  /** Waits that long, or until it is closed. */
+  /** Sleeps for the given time, or until the queue is closed. */
   synchronized void pause(long millis) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     for (long left = millis;
@@ -123,7 +123,7 @@ final class ArrivalQueue {
     notifyAll();
   }
 
-  /** Takes nothing more; what waits can still be taken. */
+  /** Rejects new arrivals. Queued ones can still be taken. */
   synchronized void close() {
     closed = true;
     notifyAll();

@@ -25,7 +25,7 @@ import java.util.Optional;
 final class Backwards implements Iterator<HistoryRow> {
   private static final int FIRST_ENTRIES = 128;
 
-  /** A range with so many rows is read in smaller parts, so that few are in memory. */
+  /** A range with this many rows is split, to bound the memory. */
   private static final int TOO_MANY = 4_000;
 
   private final HistoryDatabase database;
@@ -42,8 +42,7 @@ final class Backwards implements Iterator<HistoryRow> {
   }
 
   /**
-   * @param complete whether to leave out the rows that were kept when others of their time were
-   *     deleted
+   * @param complete whether to stop where pruning has left only some of the rows
    */
   private Backwards(HistoryDatabase database, String swarm, HistoryQuery query, boolean complete) {
     this.complete = complete;
@@ -63,7 +62,7 @@ final class Backwards implements Iterator<HistoryRow> {
     return new Backwards(database, swarm, HistoryQuery.allBefore(swarm, behind), true);
   }
 
-  /** The time of the row at which a walk through the swarm of this log ends. */
+  /** Returns the time since which this swarm's history is unpruned. */
   static Optional<Instant> beginning(HistoryDatabase database, HistoryLine line) {
     return linesOf(database, line.swarm().value()).stream()
         .flatMap(one -> oldest(database, one, true).stream())

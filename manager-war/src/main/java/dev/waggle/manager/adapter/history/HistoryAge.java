@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * From when on rows are kept. By the wall clock alone a manager whose clock is fast would delete
- * all of them at once: so what a row is older than another one, this process must have run, too.
- * Confined to one thread.
+ * Computes the cutoff time for pruning old rows. With a wall clock that is ahead, a manager would
+ * delete all rows at once. So the cutoff starts at the oldest row and advances no faster than the
+ * monotonic clock. Confined to one thread.
  */
 final class HistoryAge {
   private final Duration limit;
@@ -22,15 +22,15 @@ final class HistoryAge {
   }
 
   /**
-   * What was written before that is too old.
+   * Returns the cutoff: rows written before it are too old.
    *
-   * @param oldest when the oldest row was written, by the clock of whoever led then
+   * @param oldest when the oldest row was written, by the clock of the leader at that time
    * @param now by the wall clock
    * @param nanos by the monotonic clock
    */
   Instant horizon(Instant oldest, Instant now, long nanos) {
     Instant last = reached.orElse(oldest).plusNanos(reached.isEmpty() ? 0 : nanos - checkedNanos);
-    // Nothing is written for so long only by a clock that was wrong, or while the node was off.
+    // Skip a gap longer than the limit: the clock was wrong, or the node was off.
     Instant next = Duration.between(last, oldest).compareTo(limit) > 0 ? oldest : last;
     reached = Optional.of(next);
     checkedNanos = nanos;

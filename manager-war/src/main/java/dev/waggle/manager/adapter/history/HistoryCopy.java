@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The copy of one log's history from this manager to the shared database. The shared database alone
- * says what it lacks, by its gaps and its last index. So any manager can continue at any time, even
- * after the database was restored from a backup. Database exceptions pass through.
+ * The copy of one log's history from this manager to the shared database. Progress is kept only in
+ * the shared database, as its gaps and its last index. So any manager can continue at any time,
+ * even after the database was restored from a backup. Database exceptions pass through.
  */
 record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line) {
   static final int BATCH_ROWS = 1_000;
@@ -65,7 +65,7 @@ record HistoryCopy(HistoryDatabase own, HistoryDatabase shared, HistoryLine line
     return held.stream().map(lacking::within).filter(range -> !range.isEmpty()).findFirst();
   }
 
-  /** Inserts the rows of some whole entries, and returns which. */
+  /** Inserts the rows of a batch of whole entries, and returns their range. */
   private Optional<EntryRange> copy(EntityManager em, EntryRange lacking, List<EntryRange> held) {
     Optional<EntryRange> found = firstHeld(lacking, held);
     if (found.isEmpty()) {

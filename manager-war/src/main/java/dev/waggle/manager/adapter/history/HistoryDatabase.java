@@ -54,13 +54,14 @@ final class HistoryDatabase implements AutoCloseable {
             swarm_id varchar(64) not null,
             through_index bigint not null,
             written_micros bigint not null)""",
-          // A database from before this table does not tell what it has deleted: assume the most.
+          // An older database did not record deletions: assume that all before its oldest row is
+          // gone.
           """
           create table if not exists history_deleted as
             select swarm_id, epoch_nonce, min(entry_index) - 1 as through_index
             from history group by swarm_id, epoch_nonce""");
 
-  /** A gap counts up to its last entry, which only its message keeps. */
+  /** Records the highest deleted index. A gap row has its last index only in its message. */
   private static final String NOTE_DELETED =
       """
       insert into history_deleted select swarm_id, epoch_nonce, max(case when object_type <> 'history' then entry_index
@@ -68,7 +69,7 @@ final class HistoryDatabase implements AutoCloseable {
             as bigint) end)
       from history where %s group by swarm_id, epoch_nonce""";
 
-  /** A policy signs its rows, too, and one cron job can write thousands a day. */
+  /** Selects rows that a caller requested. Policies are excluded: cron can write thousands. */
   private static final String ASKED =
       "asked_by is not null and asked_by not like '" + Label.PREFIX + "%'";
 
@@ -112,12 +113,12 @@ final class HistoryDatabase implements AutoCloseable {
     ask(em -> Optional.ofNullable(em.find(ProgressEntity.class, "")));
   }
 
-  /** The last entry that is written down; 0 if none is. */
+  /** Returns the index of the last stored entry; 0 if there is none. */
   long through(HistoryLine line) {
     return ask(em -> ProgressEntity.through(em, line));
   }
 
-  /** All logs of which something is written down. */
+  /** Returns all logs that have stored entries. */
   List<HistoryLine> lines() {
     return ask(
         em ->
@@ -135,7 +136,7 @@ final class HistoryDatabase implements AutoCloseable {
                 .executeUpdate());
   }
 
-  /** Writes the rows and how far they go, all or nothing. */
+  /** Writes the rows and the log's last stored index in one transaction. */
   void write(List<HistoryRow> rows, HistoryLine line, long through, Instant now) {
     change(
         em -> {
@@ -144,15 +145,12 @@ final class HistoryDatabase implements AutoCloseable {
         });
   }
 
-  /**
-   * Returns when all that was written is on the disk; it gets there within a second by itself, but
-   * then nobody is told that it does not.
-   */
+  /** Flushes and fsyncs. H2 also flushes within a second, but then does not report failures. */
   void sync() {
     change(em -> em.createNativeQuery("checkpoint sync").executeUpdate());
   }
 
-  /** The same without an fsync. */
+  /** Flushes without an fsync. */
   void checkpoint() {
     change(em -> em.createNativeQuery("checkpoint").executeUpdate());
   }
@@ -172,7 +170,7 @@ final class HistoryDatabase implements AutoCloseable {
     return query.swarm().or(this::newestSwarm);
   }
 
-  /** The swarm that was written of last. */
+  /** Returns the swarm with the most recent write. */
   private Optional<String> newestSwarm() {
     return ask(
         em ->
@@ -184,9 +182,9 @@ final class HistoryDatabase implements AutoCloseable {
   }
 
   /**
-   * Deletes what is older than that, and of the rest the oldest beyond {@code maxRows}. Up to half
-   * of these are kept for rows that say who asked, so that tasks cannot push those out. In the
-   * database's own words: a node that only writes need not load the parser of the other ones.
+   * Deletes rows older than {@code oldest}, then the oldest rows beyond {@code maxRows}. Up to half
+   * the limit is reserved for rows that name a caller, so that task rows cannot push them out. Uses
+   * native SQL, so that a node that only writes need not load the JPQL parser.
    */
   void prune(long maxRows, Instant oldest) {
     long horizon = HistoryEntity.micros(oldest);
@@ -252,7 +250,7 @@ final class HistoryDatabase implements AutoCloseable {
     return number("select count(*) from history");
   }
 
-  /** When the row was written that follows the {@code n} oldest. */
+  /** Returns the time of the row after the {@code n} oldest that match the condition. */
   private long atRow(String among, long n) {
     return number(
         "select coalesce((select at_micros from history where "
@@ -274,7 +272,7 @@ final class HistoryDatabase implements AutoCloseable {
         });
   }
 
-  /** One transaction, beside which nobody else writes. */
+  /** Runs the work in one transaction that excludes other writers, and returns its result. */
   <T> T changeAndTell(Function<EntityManager, T> work) {
     return ask(
         em -> {
@@ -302,7 +300,7 @@ final class HistoryDatabase implements AutoCloseable {
     }
   }
 
-  /** Writes out what is in memory and gives the file free. */
+  /** Flushes the database and releases its file. */
   @Override
   public void close() {
     factory.close();

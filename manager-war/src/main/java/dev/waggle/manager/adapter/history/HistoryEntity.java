@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link HistoryRow} as the database has it, for reading; never passed on. */
+/** The JPA mapping of a {@link HistoryRow}. Used only for reading, within this package. */
 @Entity(name = "History")
 @Table(name = "history")
 public class HistoryEntity {
-  /** To select many rows. Whole entities are copied and tracked, which costs more than reading. */
+  /** For bulk reads. JPA copies and tracks whole entities, which costs more than the read. */
   static final String COLUMNS =
       "h.key.swarm, h.key.epoch, h.key.nonce, h.key.index, h.key.position,"
           + " h.at, h.by, h.type, h.action, h.id, h.name, h.service, h.slot, h.node,"
@@ -24,7 +24,7 @@ public class HistoryEntity {
 
   @EmbeddedId private HistoryEntityKey key = new HistoryEntityKey();
 
-  /** Microseconds since 1970: an order that an index keeps, the same in every database. */
+  /** Microseconds since 1970, which every database indexes and sorts alike. */
   @Column(name = "at_micros")
   private long at;
 
@@ -69,7 +69,7 @@ public class HistoryEntity {
 
   protected HistoryEntity() {}
 
-  /** From {@link #COLUMNS}. */
+  /** Creates the entity from the values of {@link #COLUMNS}. */
   HistoryEntity(Object[] columns) {
     key = new HistoryEntityKey(columns);
     at = (Long) columns[5];

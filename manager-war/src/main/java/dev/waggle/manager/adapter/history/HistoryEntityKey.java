@@ -8,7 +8,7 @@ import jakarta.persistence.Embeddable;
 import java.io.Serializable;
 import java.util.Objects;
 
-/** The primary key: the change of an entry of a swarm's log. */
+/** The primary key of a history row: swarm, epoch, log index, and position within the entry. */
 @Embeddable
 public class HistoryEntityKey implements Serializable {
   private static final long serialVersionUID = 1L;
@@ -30,7 +30,7 @@ public class HistoryEntityKey implements Serializable {
 
   protected HistoryEntityKey() {}
 
-  /** From the first of {@link HistoryEntity#COLUMNS}. */
+  /** Creates the key from the first five values of {@link HistoryEntity#COLUMNS}. */
   HistoryEntityKey(Object[] columns) {
     swarm = (String) columns[0];
     epoch = (Long) columns[1];

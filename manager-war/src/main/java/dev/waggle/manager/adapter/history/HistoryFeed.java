@@ -29,7 +29,6 @@ public final class HistoryFeed {
     this.clock = clock;
   }
 
-  /** An entry was applied. */
   public void applied(Applied entry) {
     long index = entry.state().appliedIndex();
     newest = index;
@@ -40,7 +39,7 @@ public final class HistoryFeed {
     }
   }
 
-  /** The state came as a snapshot. */
+  /** Records that the state was restored from a snapshot. */
   public void restored(ClusterState state) {
     newest = state.appliedIndex();
     queue.offer(new Arrival(line, state.appliedIndex(), true, List.of()));
@@ -50,7 +49,7 @@ public final class HistoryFeed {
     return line;
   }
 
-  /** The place behind all that the log has applied; any thread may ask. */
+  /** Returns the cursor after the last applied entry. May be called from any thread. */
   HistoryCursor end() {
     return new HistoryCursor(line.epoch(), newest, HistoryTail.WHOLE_ENTRY);
   }

@@ -33,14 +33,14 @@ final class HistoryFile {
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  /** Small, alone with its file, quiet, and closed by us and not by a hook of the JVM. */
+  /** A small cache and no tracing. H2 closes only when told to, not in a JVM shutdown hook. */
   private static final String OPTIONS =
       ";DB_CLOSE_ON_EXIT=FALSE;DB_CLOSE_DELAY=-1;CACHE_SIZE=2048;TRACE_LEVEL_FILE=0"
           + ";TRACE_LEVEL_SYSTEM_OUT=0";
 
   /**
-   * H2's codes for a file that is damaged, of another version or not ours, for tables that are not
-   * as we make them, and for what breaks H2 itself. Neither a full disk nor a closed database.
+   * H2's error codes for a damaged, incompatible or foreign file, for unexpected tables, and for
+   * internal errors. A full disk and a closed database are not among them.
    */
   private static final Set<Integer> UNUSABLE =
       Set.of(90030, 90048, 90049, 28000, 42102, 42122, 50000);
@@ -51,7 +51,7 @@ final class HistoryFile {
   private Instant lastAside = Instant.EPOCH;
 
   /**
-   * @param scheme of H2's file systems, {@code file:}
+   * @param scheme the prefix of an H2 file system, normally {@code file:}
    */
   HistoryFile(Path directory, String scheme, InstantSource clock) {
     this.directory = directory;
@@ -66,7 +66,7 @@ final class HistoryFile {
   /**
    * Opens the database; an unusable one is set aside first.
    *
-   * @throws RuntimeException when there is none to be had now
+   * @throws RuntimeException if no database can be opened now
    */
   HistoryDatabase open() {
     makeDirectory();
@@ -84,7 +84,7 @@ final class HistoryFile {
     return new HistoryStore.Embedded("jdbc:h2:" + scheme + directory.resolve(NAME) + OPTIONS);
   }
 
-  /** What an earlier version has written is cleaned once. */
+  /** Opens the database. Runs {@link RowCleaning} once on the rows of an earlier version. */
   private HistoryDatabase openClean() {
     Path mark = directory.resolve(CLEANED);
     if (!Files.exists(mark)) {
@@ -122,8 +122,8 @@ final class HistoryFile {
   }
 
   /**
-   * Whether the file is at fault, and not the disk that it is on. A file that ends too early is:
-   * the disk was full when it was made.
+   * Whether the file is at fault rather than its disk. This includes a truncated file, which
+   * results from a disk that was full at its creation.
    */
   static boolean isUnusable(Throwable failure) {
     boolean unusable = false;
@@ -140,8 +140,8 @@ final class HistoryFile {
   }
 
   /**
-   * Moves the file, which must be closed, out of the way. False if there is none, or if that was
-   * done within the hour: then it is not the file that is at fault.
+   * Moves the closed file aside. Returns false if there is none, or if one was moved within the
+   * last hour, which suggests that the file is not the cause.
    */
   boolean setAside(Throwable why) {
     Instant now = clock.instant();

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes rows as one batch of the database's own statement, in the entity manager's transaction. As
- * entities each of them would cost three times as much: a tenth of a busy manager's work.
+ * Inserts rows as one JDBC batch, in the entity manager's transaction. Persisting entities would
+ * cost three times as much: a tenth of a busy manager's work.
  */
 final class HistoryInsert {
   private static final String SQL =
@@ -36,7 +36,7 @@ final class HistoryInsert {
    * Adds the rows.
    *
    * @param em with a transaction under way
-   * @throws PersistenceException caused by what the database says
+   * @throws PersistenceException wrapping the database's error
    */
   static void all(EntityManager em, List<HistoryRow> rows) {
     Connection connection = em.unwrap(Connection.class);
@@ -89,7 +89,7 @@ final class HistoryInsert {
   }
 
   private void text(String value) throws SQLException {
-    // PostgreSQL has no NUL in a text, and one such row would hold up all behind it.
+    // PostgreSQL rejects NUL in text, and one such row would block all later ones.
     statement.setString(++column, value.replace('\0', '\uFFFD'));
   }
 

@@ -21,15 +21,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Writes down what the log applies, on a thread of its own that opens the database when there is
- * something to write or to read. A database that fails is closed and tried again, with one line in
- * the log; meanwhile what happens waits up to a limit and is left out beyond. Nothing of it reaches
- * the log or a start. Thread-safe.
+ * Writes applied log entries to the history database, on its own thread, which opens the database
+ * on first use. After a failure it logs one line, reopens the database and retries. Meanwhile
+ * entries queue up to a limit, beyond which they are dropped. Failures never affect the Raft log or
+ * the node's start. Thread-safe.
  */
 public final class HistoryProjector implements HistoryReader, AutoCloseable {
   private static final long OPEN_MILLIS = 5_000;
 
-  /** A reader waits so long for what was applied before it came. */
+  /** How long a reader waits for earlier entries to be written. */
   private static final long SETTLE_MILLIS = 5_000;
 
   private static final long CLOSE_MILLIS = 5_000;
@@ -52,10 +52,10 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
   }
 
   /**
-   * @param scheme of H2's file system
+   * @param scheme the prefix of an H2 file system
    * @param nanoTime a monotonic clock
-   * @param firstPause after a failure; each further one is twice as long, up to a minute. Rows are
-   *     copied after five such pauses
+   * @param firstPause the backoff after a first failure; it doubles up to a minute. Rows are copied
+   *     to the shared database at five times this interval
    */
   HistoryProjector(
       HistorySettings settings,
@@ -92,7 +92,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     return made;
   }
 
-  /** Where the log of that swarm tells what it applies. */
+  /** Returns the listener for the entries that this log applies. */
   public HistoryFeed feed(HistoryLine line) {
     start();
     HistoryFeed feed = new HistoryFeed(line, queue, clock);
@@ -112,7 +112,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     }
   }
 
-  /** A node that was never a manager has an empty history, and makes no database to say so. */
+  /** Whether the node was never a manager. Reading its empty history creates no database. */
   private synchronized boolean isUnused() {
     return !started && !file.exists();
   }
@@ -180,7 +180,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     return new HistoryReach(since, settings.maxRows(), settings.maxAge().toDays());
   }
 
-  /** Reads when all that was applied is written; blocks some seconds at most. */
+  /** Reads after all applied entries are written. Blocks for some seconds at most. */
   <T> T read(Function<HistoryDatabase, T> reading, Function<String, T> unreadable) {
     start();
     Optional<HistoryDatabase> open = history.await(OPEN_MILLIS);
@@ -212,12 +212,12 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
         Rejection.unavailable("the history of this node cannot be read: " + why));
   }
 
-  /** Whether the database is open and takes what is written. */
+  /** Whether the database is open and writable. */
   public boolean isWriting() {
     return history.isFine();
   }
 
-  /** Whether there is a shared database, and it has taken all that was last offered. */
+  /** Whether there is a shared database, and the last copy to it was complete. */
   public boolean isCopying() {
     return shared.filter(SharedHistory::isUpToDate).isPresent();
   }
@@ -243,7 +243,7 @@ public final class HistoryProjector implements HistoryReader, AutoCloseable {
     }
   }
 
-  /** Writes what waits, for two seconds at most, and closes the database. */
+  /** Writes the queued rows, for two seconds at most, and closes the database. */
   @Override
   public void close() {
     queue.close();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A query of clients as a query of the database. What they said is always a parameter. */
+/** Translates a client's history query to JPQL. Client input is always bound as a parameter. */
 final class HistorySelect {
   /** The whole primary key, so that the database need not sort. */
   private static final String OLDEST_FIRST =
@@ -34,7 +34,7 @@ final class HistorySelect {
     return select.page(em, query.limit());
   }
 
-  /** The rows after a place and up to an entry, oldest first. */
+  /** Returns the rows after the cursor, up to the entry {@code through}, oldest first. */
   static List<HistoryRow> after(
       EntityManager em, HistoryLine line, HistoryCursor from, long through, HistoryQuery query) {
     HistorySelect select = of(line);
@@ -51,7 +51,7 @@ final class HistorySelect {
     return select.rows(em, OLDEST_FIRST, query.limit());
   }
 
-  /** The last gap that begins before a place. */
+  /** Returns the last gap that begins before the cursor. */
   static Optional<HistoryRow> gapBefore(EntityManager em, HistoryLine line, HistoryCursor place) {
     HistorySelect select = of(line);
     select.and("h.type = :type", "type", Optional.of(HistoryRow.GAP_TYPE));
@@ -65,7 +65,7 @@ final class HistorySelect {
     return of(line, entries).rows(em, OLDEST_FIRST, limit);
   }
 
-  /** The same of those that the query's times and objects select. */
+  /** Returns the first rows of these entries that match the query, oldest first. */
   static List<HistoryRow> within(
       EntityManager em, HistoryLine line, EntryRange entries, HistoryQuery query, int limit) {
     HistorySelect select = of(line, entries);
@@ -74,9 +74,7 @@ final class HistorySelect {
     return select.rows(em, OLDEST_FIRST, limit);
   }
 
-  /**
-   * All gaps, oldest first. Asked by type alone, or the database would go through the whole log.
-   */
+  /** Returns all gaps, oldest first. Selects by type only, or the database scans the log. */
   static List<HistoryRow> gaps(EntityManager em, HistoryLine line) {
     return em.createQuery(
             "select h from History h where h.type = :gap order by h.key.index", HistoryEntity.class)

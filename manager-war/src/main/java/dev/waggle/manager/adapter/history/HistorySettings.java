@@ -5,13 +5,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Where the history is and how much of it.
+ * The history's location and limits.
  *
- * @param directory made when something is written, 0700
- * @param maxRows most rows that stay; the oldest go first
+ * @param directory created with mode 0700 at the first write
+ * @param maxRows the maximum number of rows; the oldest are deleted first
  * @param maxAge how old a row may become
- * @param queuedRows most rows that wait to be written; beyond, entries are left out
- * @param shared where the rows are copied to, under the same limits
+ * @param queuedRows the maximum number of unwritten rows; further entries are dropped
+ * @param shared the database that rows are copied to, under the same limits
  */
 public record HistorySettings(
     Path directory,
@@ -24,7 +24,7 @@ public record HistorySettings(
 
   public static final Duration DEFAULT_AGE = Duration.ofDays(30);
 
-  /** About 10 MB of memory, while the database is away. */
+  /** About 10 MB of memory, while the database is unavailable. */
   public static final int QUEUED_ROWS = 20_000;
 
   public HistorySettings {
@@ -33,7 +33,7 @@ public record HistorySettings(
     }
   }
 
-  /** A history that is copied nowhere. */
+  /** Creates settings without a shared database. */
   public HistorySettings(Path directory, long maxRows, Duration maxAge, int queuedRows) {
     this(directory, maxRows, maxAge, queuedRows, Optional.empty());
   }

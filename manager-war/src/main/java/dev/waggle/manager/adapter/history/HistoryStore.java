@@ -15,7 +15,7 @@ import org.h2.jdbcx.JdbcDataSource;
 import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
 
-/** What differs between the node's own database and the one that managers share. */
+/** The operations that differ between a node's own H2 database and the shared PostgreSQL. */
 sealed interface HistoryStore {
   String SOURCE = "jakarta.persistence.nonJtaDataSource";
 
@@ -31,7 +31,7 @@ sealed interface HistoryStore {
   /** Throws if something that was committed has been lost since. */
   default void requireIntact() {}
 
-  /** Whether nothing is being written, so that work in the background can wait. */
+  /** Tells the store whether writes have paused, so that it can slow its background work. */
   default void setIdle(boolean idle) {}
 
   /** Keeps other writers out until the transaction ends. */
@@ -49,7 +49,7 @@ sealed interface HistoryStore {
 
     private static final int IDLE_DELAY_MILLIS = 15_000;
 
-    // Not by URL: the driver that the server brings would answer to it, too.
+    // Not through DriverManager: the server's own H2 driver would match the URL, too.
     private final JdbcDataSource source = new JdbcDataSource();
 
     private @Nullable Connection witness;
@@ -66,7 +66,7 @@ sealed interface HistoryStore {
 
     /**
      * H2 closes itself when its background write fails, as on a full disk, and the next connection
-     * reopens it without a word. Only a connection from before still tells.
+     * reopens it silently. Only an older connection detects this.
      */
     @Override
     public synchronized void requireIntact() {
@@ -118,7 +118,7 @@ sealed interface HistoryStore {
 
   /** PostgreSQL, with a writer on each manager. */
   record Postgres(DataSource source) implements HistoryStore {
-    /** The server ends the transaction of a manager that freezes while the others wait. */
+    /** Takes the write lock. The timeouts keep a frozen manager from blocking the others. */
     private static final String LOCK =
         """
         select 1 from set_config('idle_in_transaction_session_timeout', '30s', true) as idle,
@@ -146,12 +146,12 @@ sealed interface HistoryStore {
     }
 
     /**
-     * Under a publication (logical replication) no row of a table without a key can be deleted. A
-     * key it cannot get: older managers write the same row twice.
+     * Sets a replica identity, because logical replication forbids deletes from a table without a
+     * key. A primary key is not possible: older managers write duplicate rows.
      */
     @Override
     public void adjustTables(EntityManager em) {
-      // Asked first, since altering takes an exclusive lock. Only the table's owner may.
+      // Check first: altering takes an exclusive lock, and only the table's owner may do it.
       if (!em.createNativeQuery(LACKS_IDENTITY).getResultList().isEmpty()) {
         em.createNativeQuery("alter table history_deleted replica identity full").executeUpdate();
       }

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.history;
 
 import java.nio.file.FileSystemException;
 
-/** What people are told of a failure: the words of its first cause. */
+/** Describes a failure in one line, by the message of its root cause. */
 final class HistoryTrouble {
   private HistoryTrouble() {}
 

@@ -14,17 +14,17 @@ import java.util.concurrent.TimeUnit;
 final class HistoryWriter {
   private static final int BATCH_ROWS = 1_000;
 
-  /** A transaction costs more than a row; who reads does not wait for it. */
+  /** How long rows are batched to save transactions. A waiting reader cuts this short. */
   private static final long GATHERED_MILLIS = 2_000;
 
   private static final long LAST_ROWS_MILLIS = 2_000;
 
-  /** The longest pause, in first pauses. A full disk may have room at any moment. */
+  /** The maximum backoff, in first pauses. Lower for a full disk, which may clear any time. */
   private static final int LONGEST_PAUSE = 60;
 
   private static final int LONGEST_PAUSE_IF_FULL = 5;
 
-  /** Batches that fail so often on a disk with room are left out: they may be what is wrong. */
+  /** After this many failures, full disks aside, batches are dropped: they may be the cause. */
   private static final int ATTEMPTS = 10;
 
   private final HistorySettings settings;
@@ -78,7 +78,7 @@ final class HistoryWriter {
     pruning.ifDue(open);
     Duration wait =
         recent.isEmpty() ? Pruning.EVERY : Duration.ofMillis(RecentWrites.CHECKPOINT_MILLIS);
-    // Only after an empty wait: two switches in a row can stall H2 for a third of its delay.
+    // Go idle only after an empty wait: two quick switches can stall H2 for a third of its delay.
     open.setIdle(recent.isEmpty() && wasQuiet);
     pending = queue.take(BATCH_ROWS, wait.toMillis(), GATHERED_MILLIS);
     wasQuiet = pending.isEmpty();
@@ -101,7 +101,7 @@ final class HistoryWriter {
     return opened;
   }
 
-  /** The projection skips what the database has kept. */
+  /** Replays the recent batches after a failure. Rows that survived are skipped. */
   private void recover(HistoryDatabase open) {
     recent.batches().forEach(batch -> write(open, batch));
     if (pending.isEmpty() && recent.isEmpty()) {

@@ -21,7 +21,7 @@ final class OpenHistory {
     return database;
   }
 
-  /** Waits until it is open, or cannot be opened. */
+  /** Waits until the database is open, or has failed to open. */
   synchronized Optional<HistoryDatabase> await(long millis) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     try {
@@ -41,13 +41,13 @@ final class OpenHistory {
     notifyAll();
   }
 
-  /** The trouble is over: what was to be written is on the disk. */
+  /** Clears the failure, once the pending rows are on disk. */
   synchronized void worked() {
     trouble = Optional.empty();
     LOG.log(Level.INFO, "this node is writing its history again");
   }
 
-  /** Closes it; the first of several failures is told to people. */
+  /** Closes the database. Logs only the first of consecutive failures. */
   synchronized void failed(Throwable why) {
     failures++;
     if (trouble.isEmpty()) {
@@ -69,23 +69,21 @@ final class OpenHistory {
     notifyAll();
   }
 
-  /** Reading it has failed; the writer checks it. */
+  /** Records a failed read, for the writer to handle. */
   synchronized void suspect(HistoryDatabase read, RuntimeException why) {
     if (database.filter(open -> open == read).isPresent()) {
       suspicion = Optional.of(why);
     }
   }
 
-  /**
-   * @throws RuntimeException with which reading has failed
-   */
+  /** Rethrows the failure of a read, if there was one. */
   synchronized void requireUnsuspected() {
     if (suspicion.isPresent()) {
       throw suspicion.get();
     }
   }
 
-  /** Why it is not open or not written, for people. */
+  /** Returns a message that says why the database is unavailable. */
   synchronized String whyNot() {
     return trouble.map(HistoryTrouble::line).orElse("the database is still opening");
   }

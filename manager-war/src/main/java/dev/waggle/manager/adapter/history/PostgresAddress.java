@@ -9,10 +9,10 @@ import org.postgresql.ds.PGSimpleDataSource;
 /**
  * The PostgreSQL database that all managers copy their history into.
  *
- * @param url of JDBC; it may hold a password, so no message repeats it
+ * @param url the JDBC URL; it may hold a password, so no message repeats it
  */
 public record PostgresAddress(String url, Optional<String> user, Optional<String> password) {
-  /** Checked before the driver sees it, which writes a URL that it cannot read into the log. */
+  /** Checked first, because the driver logs a malformed URL, including its password. */
   private static final Pattern URL =
       Pattern.compile("jdbc:postgresql://[^/@?=\\s]+/[^/?=\\s]+(\\?\\S*)?");
 
@@ -29,13 +29,13 @@ public record PostgresAddress(String url, Optional<String> user, Optional<String
     }
   }
 
-  /** Whether the operator has said how far the server is to be trusted. */
+  /** Whether the URL has explicit TLS settings. */
   boolean namesTls() {
     Properties given = org.postgresql.Driver.parseURL(url, null);
     return given != null && Stream.of("ssl", "sslmode", "sslfactory").anyMatch(given::containsKey);
   }
 
-  /** With the driver's defaults for what the URL does not say. */
+  /** Returns a data source, with the driver's defaults for options that the URL omits. */
   PGSimpleDataSource source() {
     PGSimpleDataSource source = new PGSimpleDataSource();
     source.setUrl(url);

@@ -23,10 +23,9 @@ import org.postgresql.ds.PGSimpleDataSource;
 import org.postgresql.ssl.DefaultJavaSSLFactory;
 
 /**
- * The check of PostgreSQL's server, for a URL that does not ask for one. Such URLs were always
- * accepted, so a server that cannot be verified is used, with a warning. But one that was verified
- * once must be so from then on: else whoever is on the way could simply refuse TLS. Confined to one
- * thread.
+ * Verifies the PostgreSQL server if the URL has no TLS settings. Such URLs were always accepted, so
+ * a server that cannot be verified is used with a warning. But once verified, a server must always
+ * pass, or a man in the middle could simply refuse TLS. Confined to one thread.
  */
 final class PostgresTrust {
 
@@ -42,7 +41,7 @@ final class PostgresTrust {
             source.setSslMode("verify-full");
             source.setSslfactory(DefaultJavaSSLFactory.class.getName());
           },
-          // With SCRAM the end of this TLS connection proves that it knows the password.
+          // With SCRAM channel binding, the TLS peer proves that it knows the password.
           source -> {
             source.setSslMode("require");
             source.setChannelBinding("require");
@@ -53,7 +52,7 @@ final class PostgresTrust {
   private boolean warned;
 
   /**
-   * @param directory of the node's own history, which keeps the address that was verified
+   * @param directory the history's directory, where the verified address is stored
    */
   PostgresTrust(PostgresAddress address, Path directory) {
     this.address = address;
@@ -63,7 +62,7 @@ final class PostgresTrust {
   /**
    * Connections with the strongest check that the server passes.
    *
-   * @throws RuntimeException if the server is away, or was verified before and is not now
+   * @throws RuntimeException if the server is unreachable, or was verified before and is not now
    */
   DataSource source() {
     if (address.namesTls()) {

@@ -10,8 +10,8 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /**
- * How far the log of a swarm is written down: changed in the same transaction as the rows, so that
- * a log which is replayed makes no row twice, and what is missing is known.
+ * The last stored index of a swarm's log. It changes in the same transaction as the rows, so a
+ * replayed log creates no duplicates, and gaps are detected.
  */
 @Entity(name = "Progress")
 @Table(name = "history_progress")
@@ -42,7 +42,7 @@ public class ProgressEntity {
     return line.swarm().value() + "." + line.epoch();
   }
 
-  /** The last entry that is written down; 0 if none is. */
+  /** Returns the index of the last stored entry; 0 if there is none. */
   static long through(EntityManager em, HistoryLine line) {
     ProgressEntity found = em.find(ProgressEntity.class, idOf(line));
     return found == null ? 0 : found.through;

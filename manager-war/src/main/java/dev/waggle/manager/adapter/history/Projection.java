@@ -18,7 +18,7 @@ final class Projection {
     this.database = database;
   }
 
-  /** All of one line; returns how many rows it made. */
+  /** Writes a batch, which must belong to one log. Returns the number of rows written. */
   int write(List<Arrival> batch, Instant now) {
     HistoryLine line = batch.get(0).line();
     Instant at = now.truncatedTo(ChronoUnit.MICROS);

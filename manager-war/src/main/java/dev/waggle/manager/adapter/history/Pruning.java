@@ -33,7 +33,7 @@ final class Pruning {
   void ifDue(HistoryDatabase open) {
     long now = nanoTime.getAsLong();
     if (rowsSince > maxRows / 10 || now - lastNanos >= EVERY.toNanos()) {
-      // First, so that pruning which fails does not hold up every write behind it.
+      // Reset first, so that a failing prune is not retried before every write.
       lastNanos = now;
       rowsSince = 0;
       open.oldest()

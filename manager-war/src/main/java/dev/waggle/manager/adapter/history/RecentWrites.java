@@ -16,7 +16,7 @@ final class RecentWrites {
   /** A burst gets its checkpoints earlier, which bounds the memory. */
   private static final int CHECKPOINT_ROWS = 5_000;
 
-  /** A checkpoint does not wait for a background write, so a batch is kept until its second. */
+  /** A batch is kept for two checkpoints, because one does not wait for a background write. */
   private List<List<Arrival>> older = List.of();
 
   private List<List<Arrival>> newer = new ArrayList<>();
@@ -32,12 +32,12 @@ final class RecentWrites {
     return older.isEmpty() && newer.isEmpty();
   }
 
-  /** In the order in which they were written. */
+  /** Returns the batches in write order. */
   List<List<Arrival>> batches() {
     return Stream.concat(older.stream(), newer.stream()).toList();
   }
 
-  /** Throws if the database has lost any, and keeps all then. */
+  /** Runs a checkpoint if due. If the database has lost writes, throws and keeps all batches. */
   void checkIfDue(HistoryDatabase open) {
     long waited = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - checkedNanos);
     if (!isEmpty() && (waited >= CHECKPOINT_MILLIS || newerWeight >= CHECKPOINT_ROWS)) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One pass over a database that removes what earlier versions have copied from errors into rows of
- * tasks and services. It goes by time, in steps that hold no lock for long. Confined to one thread.
+ * Redacts the error texts that earlier versions stored in rows of tasks and services. Makes one
+ * pass in time order, in small steps that hold no lock for long. Confined to one thread.
  */
 final class RowCleaning {
 
@@ -54,7 +54,7 @@ final class RowCleaning {
             .getResultList();
     for (Object stored : messages) {
       String message = stored.toString();
-      // Through the facts, which cut it to its column.
+      // HistoryFacts truncates the message to its column's width.
       String clean =
           HistoryFacts.NONE
               .withMessage(Optional.of(TaskErrors.unquoted(type, message)))

@@ -19,9 +19,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The database that all managers copy their history into. One thread does all the talking to it, so
- * whoever reads waits for a limited time, and nobody else waits at all. The thread is never
- * interrupted, since that would close the file of the node's own database. Thread-safe.
+ * The database that all managers copy their history into. A single thread accesses it, so readers
+ * wait for a limited time and nothing else blocks. The thread is never interrupted, since that
+ * would close the file of the node's own database. Thread-safe.
  */
 final class SharedHistory implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SharedHistory.class.getName());
@@ -39,12 +39,12 @@ final class SharedHistory implements AutoCloseable {
           new ThreadPoolExecutor.DiscardPolicy());
   private volatile boolean upToDate;
 
-  // Of the thread alone:
+  // Confined to the copy thread:
   private Optional<HistoryDatabase> database = Optional.empty();
   private boolean troubleTold;
   private final PostgresTrust trust;
 
-  /** At each start: an older manager may have copied rows since the last one. */
+  /** Runs after each start, because an older manager may have copied rows since the last. */
   private final RowCleaning cleaning = new RowCleaning();
 
   /**
@@ -69,19 +69,17 @@ final class SharedHistory implements AutoCloseable {
     thread.scheduleWithFixedDelay(this::copy, 0, every.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Whether the last attempt has copied all that there was. */
+  /** Whether the last attempt copied all rows. */
   boolean isUpToDate() {
     return upToDate;
   }
 
-  /**
-   * The page with all that the node's own database holds now; empty if it is not to be had soon.
-   */
+  /** Reads a page by {@link #read}. */
   Optional<HistoryPage> page(String swarm, HistoryQuery query) {
     return read(open -> open.ask(em -> HistorySelect.page(em, swarm, query)));
   }
 
-  /** The same for any read. */
+  /** Copies this node's new rows, then reads. Returns empty if that fails or takes too long. */
   <T> Optional<T> read(Function<HistoryDatabase, T> reading) {
     if (!upToDate) {
       return Optional.empty();
@@ -152,10 +150,7 @@ final class SharedHistory implements AutoCloseable {
     database = Optional.empty();
   }
 
-  /**
-   * Copies what is left, and waits two seconds for that at most. The rest follows after the next
-   * start.
-   */
+  /** Copies the remaining rows for up to two seconds. The rest follows after the next start. */
   @Override
   public void close() {
     thread.execute(

@@ -1,4 +1,4 @@
-/** What happened in the swarm, in a database of this node; no decision ever reads it. */
+/** The swarm's history, in a database on this node. No decision depends on it. */
 @NullMarked
 package dev.waggle.manager.adapter.history;
 

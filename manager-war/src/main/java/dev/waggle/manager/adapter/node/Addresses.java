@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What the addresses in a request mean on this machine. Refusals are {@link RejectedException} with
- * the reference system's texts; one of them the client completes with a hint, so they must not
- * change.
+ * Resolves the addresses of an init or join request on this machine. Refusals are {@link
+ * RejectedException}s with Docker's texts. These must not change: the CLI matches one to add a
+ * hint.
  */
 public final class Addresses {
-  /** What clients send when their user gave no address. */
+  /** The value that clients send when the user gave no address. */
   public static final String DEFAULT_LISTEN = "0.0.0.0:" + HostAndPort.DEFAULT_PORT;
 
   private static final String BAD_LISTEN =
@@ -41,9 +41,8 @@ public final class Addresses {
   private final Optional<String> defaultAdvertise;
 
   /**
-   * @param defaultListen the node's option: wins over a request that says only what clients always
-   *     say
-   * @param defaultAdvertise the node's option: used where a request says nothing
+   * @param defaultListen the node's option; used if a request has {@link #DEFAULT_LISTEN}
+   * @param defaultAdvertise the node's option; used if a request has no advertise address
    */
   public Addresses(
       List<SystemInterface> interfaces,
@@ -56,12 +55,12 @@ public final class Addresses {
   }
 
   /**
-   * What a request comes to.
+   * The resolved addresses of a request.
    *
-   * @param listen to bind to; the host may be 0.0.0.0 or ::
-   * @param local an address of this machine, to bind to where all will not do
-   * @param advertise for the others; empty only at a join, where the manager that is asked sees it
-   * @param dataPath empty if it was not asked for
+   * @param listen the address to bind; the host may be 0.0.0.0 or ::
+   * @param local a specific address of this machine, for binds that allow no wildcard
+   * @param advertise empty only at a join, where the manager uses the source address that it sees
+   * @param dataPath empty if the request has none
    */
   public record Resolved(
       HostAndPort listen,
@@ -69,7 +68,7 @@ public final class Addresses {
       Optional<HostAndPort> advertise,
       Optional<String> dataPath) {}
 
-  /** For a new swarm: an advertised address must be found. */
+  /** Resolves the addresses for a new swarm. Fails if there is none to advertise. */
   public Resolved forInit(String listenAddr, String advertiseAddr, String dataPathAddr) {
     HostAndPort listen = listen(listenAddr);
     HostAndPort advertise = advertise(advertiseAddr, listen.port());
@@ -78,7 +77,7 @@ public final class Addresses {
         listen, Optional.of(local(listen, advertise)), Optional.of(advertise), dataPath);
   }
 
-  /** For a join: what cannot be advertised is left to the other side. */
+  /** Resolves the addresses for a join. The manager fills in a missing advertise address. */
   public Resolved forJoin(String listenAddr, String advertiseAddr, String dataPathAddr) {
     HostAndPort listen = listen(listenAddr);
     Optional<HostAndPort> advertise = advertiseAtJoin(advertiseAddr, listen.port());
@@ -90,7 +89,7 @@ public final class Addresses {
         dataPath);
   }
 
-  /** The one manager that is asked: the first, as in the reference system. */
+  /** Returns the manager to contact: the first in the list, as in Docker. */
   public static HostAndPort remote(List<String> remoteAddrs) {
     if (remoteAddrs.isEmpty()) {
       throw refused("at least 1 RemoteAddr is required to join");
@@ -195,22 +194,22 @@ public final class Addresses {
         || interfaces.stream().anyMatch(i -> i.addresses().contains(wanted));
   }
 
-  /** Whether this machine has an address; what is none is not judged. */
+  /** Whether this machine has the IP address. True if {@code host} is not an IP address. */
   public boolean has(String host) {
     return literal(host).isEmpty() || isOurs(host);
   }
 
-  /** The interface where others reach this machine at an address, if they do. */
+  /** Returns the externally reachable interface that has this address, if any. */
   Optional<String> interfaceOf(String host) {
     return literal(host).flatMap(system::reachedBy).map(SystemInterface::name);
   }
 
-  /** What an address, or an interface's name, means here. */
+  /** Resolves an IP address or interface name to an address. */
   String named(String text) {
     return address(text, false, BAD_DEFAULT_ADVERTISE);
   }
 
-  /** An interface's address, or the text itself if it is one. */
+  /** Returns the named interface's address, or the text itself if it is an IP address. */
   private String address(String text, boolean unspecifiedToo, String otherwise) {
     Optional<SystemInterface> named =
         interfaces.stream().filter(i -> i.name().equals(text)).findFirst();
@@ -223,7 +222,7 @@ public final class Addresses {
         .orElseThrow(() -> refused(otherwise));
   }
 
-  /** Never asks a name server. */
+  /** Parses an IP address without a DNS lookup. */
   private static Optional<InetAddress> literal(String text) {
     return text.contains("%") || text.contains("[")
         ? Optional.empty()

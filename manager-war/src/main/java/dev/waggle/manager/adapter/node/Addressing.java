@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
-/** Host and port as text and as an address. */
+/** Converts between {@code host:port} strings and socket addresses. */
 public final class Addressing {
   private Addressing() {}
 
@@ -40,7 +40,6 @@ public final class Addressing {
     return new HostAndPort(host, parsed(text).port()).toString();
   }
 
-  /** Whether a text is an address that only this machine itself can use. */
   public static boolean isLoopback(String host) {
     @Nullable InetAddress address = NetUtil.createInetAddressFromIpAddressString(host);
     return address != null && address.isLoopbackAddress();

@@ -18,14 +18,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /**
- * The few steps that the directory's changes are made of. Each is complete on the disk when it
- * returns. Tests derive from it to stop before any of them, as kill -9 would.
+ * The file operations from which changes to the data directory are built. Tests subclass it to stop
+ * before any one of them, as kill -9 would.
  */
 class Disk {
   static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("rw-------");
   static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwx------");
 
-  /** A new file, synced; its name is so only after {@link #sync} of its directory. */
+  /** Creates and fsyncs a file. Its name is durable only after a {@link #sync} of its parent. */
   void create(Path file, byte[] bytes) throws IOException {
     Files.deleteIfExists(file);
     FileAttribute<?> mode = PosixFilePermissions.asFileAttribute(FILE);
@@ -48,7 +48,7 @@ class Disk {
     Files.deleteIfExists(file);
   }
 
-  /** Makes the names in a directory last. */
+  /** Fsyncs a directory, which makes its entries durable. */
   void sync(Path directory) throws IOException {
     try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
       force(channel);
@@ -59,7 +59,7 @@ class Disk {
     channel.force(true);
   }
 
-  /** Makes the directory, and those above it, for the owner only. */
+  /** Creates the directory and its parents with mode 0700. */
   static void ensureDirectory(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(DIRECTORY));

@@ -40,7 +40,7 @@ final class FileSet {
   private volatile Optional<String> lost = Optional.empty();
 
   /**
-   * @param names of all files that there may be; others are left alone, until all are deleted
+   * @param names all possible file names; other files are ignored, except by {@link #clear}
    */
   FileSet(Path directory, Set<String> names, Disk disk) {
     this.directory = directory;
@@ -49,10 +49,9 @@ final class FileSet {
   }
 
   /**
-   * Reads what is there, ends what a killed process had begun, and mends what is damaged.
+   * Loads the set, completes an interrupted change, and repairs damaged files.
    *
-   * @param older whether no process of this form has finished its start here: the single files are
-   *     all that counts
+   * @param older whether the directory still has format 1, where only the single files count
    */
   void open(boolean older) throws IOException {
     if (older) {
@@ -74,7 +73,7 @@ final class FileSet {
     takeSingleFiles(older, damage);
   }
 
-  /** A start that did not come to its end wrote it; an older version has not kept it up since. */
+  /** Deletes the file of an unfinished upgrade. It is stale if an older version ran since. */
   private void forgetEarlierUpgrade() throws IOException {
     Path file = directory.resolve(MembershipFile.NAME);
     if (Files.exists(file)) {
@@ -123,12 +122,12 @@ final class FileSet {
     }
   }
 
-  /** Why it is not known who this node is; empty if it is. */
+  /** Returns why the node's identity could not be loaded; empty if nothing is lost. */
   Optional<String> lost() {
     return lost;
   }
 
-  /** Whether it is known that there is none. */
+  /** Whether the set is empty, as opposed to lost. */
   boolean isEmpty() {
     return lost.isEmpty() && all.files().isEmpty();
   }
@@ -137,7 +136,7 @@ final class FileSet {
     return all.file(name);
   }
 
-  /** As a reader of the directory finds it, also after a change whose fsync has failed. */
+  /** Returns a file as readers of the directory see it, even if the last fsync failed. */
   Optional<byte[]> visible(String name) {
     return unsynced.orElse(all).file(name);
   }
@@ -147,7 +146,7 @@ final class FileSet {
     change(files, all.certain());
   }
 
-  /** {@link #change(Map)}, with which a membership begins. */
+  /** Like {@link #change(Map)}, for the first change of a new membership. */
   void begin(Map<String, Optional<byte[]>> files) throws IOException {
     change(files, true);
   }
@@ -159,7 +158,7 @@ final class FileSet {
     replace(all.with(files, certain));
   }
 
-  /** Deletes all, and writes down that this is meant. */
+  /** Deletes all files, and records that the set is empty on purpose. */
   void clear() throws IOException {
     replace(new MembershipFile(MembershipFile.FORMAT, true, Map.of()));
     lost = Optional.empty();
@@ -190,7 +189,7 @@ final class FileSet {
     follow(staged);
   }
 
-  /** Before the commit: a disk with room for only some files must not mix two memberships. */
+  /** Writes the files before the commit, so that a full disk cannot mix two memberships. */
   private Set<String> stageSingleFiles(MembershipFile next) throws IOException {
     Set<String> staged = new HashSet<>();
     for (String name : next.files().keySet()) {
@@ -211,7 +210,7 @@ final class FileSet {
     }
   }
 
-  /** Makes the single files say the same; where that fails, the next start does. */
+  /** Updates the single files to match. If that fails, the next start repairs them. */
   private void follow(Set<String> staged) {
     try {
       mendSingleFiles(staged);

@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Hears what a node says in plain text while it cannot speak TLS. None of it is authenticated. */
+/** Reads the plain-text banner of a node that cannot serve TLS yet. It is not authenticated. */
 public final class Greetings {
 
   private static final Duration STARTING_PATIENCE = Duration.ofSeconds(1);
@@ -26,9 +26,9 @@ public final class Greetings {
   }
 
   /**
-   * What follows the prefix; empty if something else is said there, or nothing.
+   * Returns the banner's text after the prefix; empty if there is no such banner.
    *
-   * @param patience for the connection, and again for the greeting
+   * @param patience the timeout for connecting, and again for reading
    */
   static Optional<String> after(String prefix, String address, Duration patience) {
     int millis = Math.toIntExact(patience.toMillis());
@@ -36,7 +36,7 @@ public final class Greetings {
       socket.connect(Addressing.socketAddress(address), millis);
       socket.setSoTimeout(millis);
       byte[] said = new byte[MOST_BYTES];
-      // It comes in one packet. More reads would let a slow speaker keep this thread.
+      // The banner fits into one packet. More reads would let a slow peer hold this thread.
       int length = Math.max(0, socket.getInputStream().read(said));
       return Optional.of(new String(said, 0, length, US_ASCII))
           .filter(text -> text.startsWith(prefix))

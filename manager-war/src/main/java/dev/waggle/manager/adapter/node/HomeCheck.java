@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** The checks that a directory must pass to be a node's data directory. */
 final class HomeCheck {
-  /** The kernel takes 107; the gate binds under a longer, hidden name first. */
+  /** The kernel's limit is 107 bytes. The gate enforces this lower one. */
   static final int LONGEST_SOCKET = 100;
 
   static final String FORMAT = "format";
@@ -28,7 +28,7 @@ final class HomeCheck {
   private static final int HIGHEST_FORMAT = MembershipFile.FORMAT;
   private static final int OLDEST_FORMAT = 1;
 
-  /** There before the first start of a node: made by the launcher, by mkfs, or by a kill. */
+  /** Entries allowed in a new directory: left by the launcher, mkfs, or a killed first start. */
   private static final Set<String> MAY_BE_THERE =
       Set.of("log", "tmp", "lost+found", HomeLock.NAME, "." + FORMAT + ".next");
 
@@ -48,7 +48,7 @@ final class HomeCheck {
     }
   }
 
-  /** The directory's real path, once it is there and can be a node's. */
+  /** Checks the directory, creates it if needed, and returns its real path. */
   static Path prepared(Path directory) throws IOException {
     if (Files.exists(directory) && !Files.isDirectory(directory)) {
       throw new NotDirectoryException(directory.toString());
@@ -83,9 +83,9 @@ final class HomeCheck {
   }
 
   /**
-   * The number of the directory's form, as its own file tells, or where that is damaged its {@link
-   * MembershipFile}. A new directory begins with the oldest one. In a directory of the oldest form
-   * that file says nothing: an older version may have gone on after the start that wrote it.
+   * Returns the directory's format from its format file or, if that is damaged, from its {@link
+   * MembershipFile}. A new directory starts with format 1. In format 1 the membership file is
+   * ignored: an older version may have run since it was written.
    */
   static int requireKnownFormat(Path home, Disk disk) throws IOException {
     Path file = home.resolve(FORMAT);
@@ -118,7 +118,7 @@ final class HomeCheck {
     return format;
   }
 
-  /** Writes down that no older version can read the directory from now on. */
+  /** Writes the newest format number, after which older versions refuse the directory. */
   static void ensureNewestFormat(Path home, Disk disk) throws IOException {
     Path file = home.resolve(FORMAT);
     if (!text(file).equals(OURS + HIGHEST_FORMAT + "\n")) {
@@ -156,7 +156,7 @@ final class HomeCheck {
     }
   }
 
-  /** In words, where the exception has only a path. */
+  /** Returns a readable reason, also for exceptions whose message is only a path. */
   static String reason(IOException e) {
     if (e instanceof AccessDeniedException) {
       return "permission denied";

@@ -16,15 +16,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process at a time. The file names the holder's process id. It is never deleted: a lock on a
- * deleted file would keep nobody out.
+ * Locks the data directory for one process. The lock file holds the process id. It is never
+ * deleted, because a lock on a deleted file would exclude nobody.
  */
 final class HomeLock implements AutoCloseable {
   static final String NAME = "lock";
 
   /**
-   * The kernel gives a process's lock away when the process closes any descriptor of the file, so
-   * that a second attempt from here must not even open it.
+   * The directories that this process has locked. Closing any descriptor of a file releases the
+   * process's lock on it, so a second attempt must not even open the file.
    */
   private static final Set<Path> HELD_HERE = ConcurrentHashMap.newKeySet();
 
@@ -78,7 +78,7 @@ final class HomeLock implements AutoCloseable {
     }
   }
 
-  /** In place, so that the file keeps its block. Only a message needs the number. */
+  /** Overwrites in place, which needs no new disk block. The pid is only used in a message. */
   private static void writePid(FileChannel channel) throws IOException {
     try {
       channel.truncate(channel.write(US_ASCII.encode(ProcessHandle.current().pid() + "\n"), 0));

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.node;
 
-/** Why a data directory cannot be used: one line for whoever starts the node. */
+/** Thrown if a data directory cannot be used. The message is one line for the operator. */
 public final class HomeRefused extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -10,7 +10,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Keys by their names as one text under an unlock key: a nonce, then AES-256-GCM. */
+/** Encrypts a set of named keys with an unlock key: a nonce, then AES-256-GCM ciphertext. */
 final class KeySeal {
   private static final int NONCE = 12;
   private static final int TAG = 16;
@@ -28,7 +28,7 @@ final class KeySeal {
     }
   }
 
-  /** Empty if they were sealed with another key. */
+  /** Decrypts the keys. Returns empty if the unlock key is wrong. */
   static Optional<MembershipFile> open(byte[] sealed, byte[] unlockKey) {
     if (sealed.length < NONCE + TAG || unlockKey.length == 0) {
       return Optional.empty();

@@ -7,11 +7,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What a locked manager says to whoever connects to its cluster port. It has no key for TLS, so
- * this proves no more than a probe does.
+ * The plain-text banner that a locked manager sends on its cluster port. The manager has no TLS
+ * key, so the banner proves no more than a TCP probe.
  *
- * @param bootId of its machine
- * @param epoch of the swarm that it is in; empty while nobody may hear of that
+ * @param bootId the boot id of the manager's machine
+ * @param epoch the epoch of its swarm; empty while that must not be announced
  */
 public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   private static final Duration PATIENCE = Duration.ofMillis(500);
@@ -37,16 +37,16 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   }
 
   /**
-   * Listens to a node; blocks for a second at most.
+   * Reads a node's banner. Blocks for a second at most.
    *
    * @param address host and port of its cluster port
-   * @return empty unless it says that it is locked
+   * @return empty unless the node reports that it is locked
    */
   public static Optional<LockedGreeting> hear(NodeId node, String address) {
     return hear(node, address, PATIENCE);
   }
 
-  /** The same, but waits so long for the connection, and again for the greeting. */
+  /** Reads a node's banner, with this timeout for connecting and again for reading. */
   public static Optional<LockedGreeting> hear(NodeId node, String address, Duration patience) {
     try {
       return Greetings.after(prefix(node), address, patience).map(LockedGreeting::parse);

@@ -48,9 +48,9 @@ public final class LogBackup {
   }
 
   /**
-   * Keeps the log, unless it was kept for this new life already: what another one has left is old.
+   * Copies the log, unless this attempt has done so already. Replaces an earlier attempt's copy.
    *
-   * @throws UncheckedIOException if there is no room for it; nothing has changed then
+   * @throws UncheckedIOException if the disk is full; the log is unchanged then
    */
   public void keep(NodeIdentity identity) {
     if (identity.stage() == Stage.FORCING && Files.exists(kept.resolve(IDENTITY))) {
@@ -62,7 +62,7 @@ public final class LogBackup {
       copy(log, kept);
       Path next = kept.resolve(IDENTITY + ".next");
       disk.create(next, EngineJson.log().toJsonBytes(identity));
-      disk.rename(next, kept.resolve(IDENTITY)); // whole from here on
+      disk.rename(next, kept.resolve(IDENTITY)); // marks the copy as complete
       disk.sync(kept);
       disk.sync(log);
     } catch (IOException e) {
@@ -71,17 +71,15 @@ public final class LogBackup {
     }
   }
 
-  /**
-   * Whether the log may be cut, for {@link #restore} was begun and has not ended in {@link #drop}.
-   */
+  /** Whether the log may be incomplete: {@link #restore} began, and no {@link #drop} ran. */
   public boolean isBeingPutBack() {
     return Files.exists(kept.resolve(IDENTITY)) && Files.exists(kept.resolve(PUTTING_BACK));
   }
 
   /**
-   * Puts the log back; the copy stays until {@link #drop}.
+   * Restores the log. The copy stays until {@link #drop}.
    *
-   * @return the identity of then; empty if there is no copy
+   * @return the saved identity; empty if there is no copy
    */
   public Optional<NodeIdentity> restore() {
     if (!Files.exists(kept.resolve(IDENTITY))) {
@@ -110,7 +108,7 @@ public final class LogBackup {
   /** Deletes the copy, if there is one. */
   public void drop() {
     try {
-      disk.delete(kept.resolve(IDENTITY)); // first: half a copy is none
+      disk.delete(kept.resolve(IDENTITY)); // first, so that a partial copy is never used
       disk.empty(kept);
       disk.delete(kept);
     } catch (IOException e) {

@@ -11,10 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * Raft logs that could not be trusted, each kept in a directory whose name tells when, together
- * with the key that it is read with. The newest few stay.
- */
+/** Keeps the newest few damaged Raft logs, each with its key in a timestamped directory. */
 final class LogsAside {
   private static final String PREFIX = NodeHome.RAFT + ".damaged-";
   private static final String LOCK = "lock";
@@ -32,9 +29,9 @@ final class LogsAside {
   }
 
   /**
-   * Moves the log, and writes its key beside it; whoever has the key may delete it after that.
+   * Moves the log aside and stores its key with it. The caller may then delete its own key.
    *
-   * @return where to; empty if there is nothing but the lock of whoever looked for it
+   * @return the new directory; empty if there was no log
    */
   Optional<Path> keep(Path log, Optional<byte[]> key, Instant now) throws IOException {
     if (holdsNothing(log)) {
@@ -54,7 +51,7 @@ final class LogsAside {
     return Optional.of(kept);
   }
 
-  /** Whether nothing but the lock of whoever looked for a log is there. */
+  /** Whether the directory is empty, except for a lock file. */
   static boolean holdsNothing(Path log) throws IOException {
     try (Stream<Path> entries = Files.list(log)) {
       return entries.allMatch(entry -> String.valueOf(entry.getFileName()).equals(LOCK));
@@ -111,7 +108,7 @@ final class LogsAside {
     disk.delete(old);
   }
 
-  /** The oldest first. */
+  /** Returns the kept logs, oldest first. */
   private List<Path> all() throws IOException {
     try (Stream<Path> entries = Files.list(home)) {
       return entries.filter(entry -> isName(nameOf(entry))).sorted().toList();

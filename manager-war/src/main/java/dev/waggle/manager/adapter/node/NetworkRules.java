@@ -7,12 +7,12 @@ import dev.waggle.model.net.Subnet;
 import io.netty.util.NetUtil;
 import java.util.List;
 
-/** What a new swarm's networks may be given. The reference system answers these with 500. */
+/** Validates a new swarm's network options. As in Docker, errors have status 500. */
 public final class NetworkRules {
-  /** Of the pools, where nothing else is asked for. */
+  /** The default prefix length of networks that are allocated from the pools. */
   public static final long DEFAULT_SUBNET_SIZE = 24;
 
-  /** UDP port of container traffic, where nothing else is asked for. */
+  /** The default UDP port of overlay traffic. */
   public static final long DEFAULT_DATA_PATH_PORT = 4789;
 
   private static final long LARGEST_SUBNET_SIZE = 29;

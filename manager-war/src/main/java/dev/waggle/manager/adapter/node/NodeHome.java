@@ -27,9 +27,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The data directory of a node, held by this process alone, and what the node remembers of its
- * membership in it. Every change is on the disk when its method returns, and is there wholly or not
- * at all if the process dies in the middle. Files are of mode 0600, directories 0700. Thread-safe.
+ * A node's data directory, locked by this process, and the membership data stored in it. Every
+ * change is atomic, and durable when its method returns. Files have mode 0600, directories 0700.
+ * Thread-safe.
  */
 public final class NodeHome implements AutoCloseable {
   static final String RAFT = "raft";
@@ -66,7 +66,7 @@ public final class NodeHome implements AutoCloseable {
   private volatile Optional<GroupPrincipal> socketGroup = Optional.empty();
   private volatile Known known = new Known(-1, Optional.empty());
 
-  /** What was read after so many changes; only this process writes. */
+  /** The cached identity, valid while the change count is the same. Only this process writes. */
   private record Known(long changes, Optional<NodeIdentity> identity) {}
 
   private NodeHome(Path directory, HomeLock lock, Disk disk, Place place) {
@@ -81,12 +81,11 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Takes the directory, which is made if it is not there, and ends what a killed process had
-   * begun.
+   * Locks the directory, creating it if needed, and completes any interrupted change.
    *
-   * @param moved the directory is known to be in a new place, and that is no copy of a living node
-   * @throws HomeRefused if it cannot be this node's: in use, not writable, somebody else's, written
-   *     by a newer version, a copy, or so long a path that its socket could not be bound
+   * @param moved confirms that the directory was moved, and is not a copy of a running node
+   * @throws HomeRefused if the directory is in use, not writable, not Waggle's, written by a newer
+   *     version, a copy, or its path is too long for the socket
    */
   public static NodeHome open(Path directory, boolean moved) {
     return open(directory, moved, new Disk(), Places.machineId());
@@ -124,8 +123,8 @@ public final class NodeHome implements AutoCloseable {
     opened.keys.tidy();
     HomeCheck.ensureNewestFormat(home, disk);
     if (older && opened.files.isEmpty()) {
-      // What a leave of form 1 has left. Not before: an older version could still join a swarm
-      // here, and the next upgrade's agent would read that the node has left.
+      // In format 1, no files means that the node has left. Record that only after raising the
+      // format: else an older version could still join a swarm here, and later seem to have left.
       opened.files.begin(Map.of());
     }
     if (opened.files.get(RAFT_WIPING).isPresent()) {
@@ -171,19 +170,19 @@ public final class NodeHome implements AutoCloseable {
     socketGroup = Optional.of(group);
   }
 
-  /** Who may use the socket besides its owner. */
+  /** Returns the group that may use the socket, if any. */
   public Optional<GroupPrincipal> socketGroup() {
     return socketGroup;
   }
 
-  /** For the Raft log and its snapshots; there, and emptied by {@link #wipe}. */
+  /** Returns the directory of the Raft log and snapshots. {@link #wipe} only empties it. */
   public Path raftDirectory() {
     return directory.resolve(RAFT);
   }
 
   /**
-   * Why it is not known who this node is, in one line that says what helps; empty if it is known.
-   * Nothing can be kept then before {@link #wipe}.
+   * Returns a message for the operator if the node has lost its identity. In that state nothing can
+   * be stored until {@link #wipe}.
    */
   public Optional<String> lost() {
     return files
@@ -198,7 +197,7 @@ public final class NodeHome implements AutoCloseable {
                     + " leave --force\" and join it again.");
   }
 
-  /** Who this node is; empty if it is in no swarm, or {@link #lost}. Reads no file. */
+  /** Returns the node's identity; empty outside a swarm, or if {@link #lost}. Reads no file. */
   public Optional<NodeIdentity> identity() {
     if (files.lost().isPresent()) {
       return Optional.empty();
@@ -212,47 +211,44 @@ public final class NodeHome implements AutoCloseable {
     return last.identity();
   }
 
-  /**
-   * The certificate with its key and root; empty before the first one is installed, and while
-   * locked.
-   */
+  /** Returns certificate, key and root CA; empty before the first install, and while locked. */
   public Optional<NodeCredentials> credentials() {
     return reader.credentials().or(this::credentialsAfterChange);
   }
 
-  /** They may just be on their way between file and memory. */
+  /** Reads again under the lock: autolock may be moving the key between file and memory. */
   private synchronized Optional<NodeCredentials> credentialsAfterChange() {
     return reader.credentials();
   }
 
   /**
-   * Whether the keys wait for the unlock key. Till then whatever reads the log's key or changes any
-   * key throws {@link IllegalStateException}.
+   * Whether the keys are locked by autolock. If so, reading the log's key or changing any key
+   * throws {@link IllegalStateException}.
    */
   public boolean isLocked() {
     return keys.isLocked();
   }
 
-  /** Opens the keys for this process, if that is the unlock key; says whether it is. */
+  /** Decrypts the keys for this process. Returns false if the unlock key is wrong. */
   public synchronized boolean unlock(byte[] key) {
     return keys.unlock(key);
   }
 
-  /** Whether the swarm is new, and nobody is known to have its only unlock key. */
+  /** Whether the swarm is new and its only unlock key has not been fetched yet. */
   public synchronized boolean hasOnlyUnfetchedKey() {
     return keys.hasOnlyUnfetchedKey();
   }
 
-  /** How the keys are kept. */
+  /** Returns the autolock setting under which the keys are stored. */
   public synchronized LockSetting lockSetting() {
     return keys.setting();
   }
 
   /**
-   * Keeps the keys as the setting says. With each new unlock key the log gets one more: the blocks
-   * of a deleted file stay on the disk.
+   * Stores the keys under this autolock setting. Each new unlock key also adds a new log key,
+   * because the old one may survive in the blocks of a deleted file.
    *
-   * @return whether the log has got one more
+   * @return whether a log key was added
    */
   public synchronized boolean keep(LockSetting next) {
     boolean seals = next.key().isPresent() && !next.key().equals(keys.setting().key());
@@ -264,7 +260,7 @@ public final class NodeHome implements AutoCloseable {
     return seals && ofLog.isPresent();
   }
 
-  /** The join to go on with; empty if none is under way. */
+  /** Returns the join to resume; empty if none is in progress. */
   public synchronized Optional<PendingJoin> pendingJoin() {
     return files.get(PENDING_JOIN).map(json -> EngineJson.log().fromJson(json, PendingJoin.class));
   }
@@ -274,17 +270,17 @@ public final class NodeHome implements AutoCloseable {
     change(Map.of(PENDING_JOIN, Optional.of(EngineJson.log().toJsonBytes(join))));
   }
 
-  /** Keeps the identity; the place in it is always this one. */
+  /** Saves the identity, with this directory as its location. */
   public synchronized void save(NodeIdentity identity) {
     change(Map.of(NodeDirectory.IDENTITY, json(identity)));
   }
 
-  /** Makes the node a member, all at once: identity, credentials, and no pending join any more. */
+  /** Makes the node a member atomically: saves identity and credentials, and ends the join. */
   public void install(NodeIdentity identity, NodeCredentials credentials) {
     install(identity, credentials, LockSetting.NONE);
   }
 
-  /** The same, with keys that are kept as the setting says from the first moment. */
+  /** Makes the node a member, with its keys stored under the autolock setting from the start. */
   public synchronized void install(
       NodeIdentity identity, NodeCredentials credentials, LockSetting setting) {
     Map<String, Optional<byte[]>> all = credentialFiles(credentials);
@@ -304,7 +300,7 @@ public final class NodeHome implements AutoCloseable {
   /**
    * The {@link RaftKeys} that this member encrypts its log with; made at the first call. A secret.
    *
-   * @throws HomeRefused if it is gone although there is a log, which nothing else can read
+   * @throws HomeRefused if the key is missing although there is a log
    */
   public synchronized byte[] raftKey() {
     if (files.get(RAFT_WIPING).isPresent()) {
@@ -351,7 +347,7 @@ public final class NodeHome implements AutoCloseable {
     }
   }
 
-  /** Before anything new is stored, or the next start would delete that too. */
+  /** Finishes an interrupted wipe. Call it before storing, or the next start wipes that too. */
   private void resumeWipe() throws IOException {
     if (Files.exists(directory.resolve(WIPING))) {
       finishWipe();
@@ -372,17 +368,16 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Makes the node another member of its swarm, all at once: identity and credentials are these,
-   * and the Raft log of its former self is deleted with its key. No start of the node finds the one
-   * without the other.
+   * Replaces the node's identity and credentials, and deletes its Raft log and log key. The change
+   * is atomic: no start finds the new identity with the old log.
    */
   public void become(NodeIdentity next, NodeCredentials credentials) {
     become(next, credentials, LockSetting.NONE);
   }
 
   /**
-   * The same, with keys that are kept as the setting says. A worker keeps no log that was set
-   * aside. Their sealed keys are never opened by this: without autolock they are gone.
+   * Like the other overload, with an autolock setting. A worker also deletes the logs that were set
+   * aside. Their sealed keys are never unsealed here: without autolock they are discarded.
    */
   public synchronized void become(
       NodeIdentity next, NodeCredentials credentials, LockSetting setting) {
@@ -394,7 +389,7 @@ public final class NodeHome implements AutoCloseable {
     try {
       finishWipeOfRaft();
     } catch (IOException e) {
-      // The change is stored, so it counts. The rest is done before the next log gets its key.
+      // The change is committed. On a full disk, raftKey() finishes the deletion later.
       if (!DiskSpace.isFull(e)) {
         throw new UncheckedIOException("cannot delete " + raftDirectory(), e);
       }
@@ -407,7 +402,7 @@ public final class NodeHome implements AutoCloseable {
     files.change(Map.of(RAFT_WIPING, Optional.empty()));
   }
 
-  /** A log that was set aside holds all secrets of its day, and the CA's key. */
+  /** A worker must not keep old logs: they hold the swarm's secrets and the CA's key. */
   private void dropLogsOfWorker() throws IOException {
     if (identity().filter(self -> self.role() == Role.WORKER).isPresent()) {
       aside.deleteAll();
@@ -415,11 +410,10 @@ public final class NodeHome implements AutoCloseable {
   }
 
   /**
-   * Takes a Raft log that cannot be trusted out of the way, with its key; the next log is a new one
-   * with a new key.
+   * Moves a damaged Raft log aside with its key. The next log gets a new key.
    *
-   * @param now what its new name tells
-   * @return where it is kept; empty if there was no log
+   * @param now the timestamp for the directory's name
+   * @return the new directory; empty if there was no log
    */
   public synchronized Optional<Path> setRaftAside(Instant now) {
     try {
@@ -461,7 +455,7 @@ public final class NodeHome implements AutoCloseable {
     changing(replaced.keySet(), () -> files.change(replaced));
   }
 
-  /** For whatever has a key in it. */
+  /** Changes files that include keys, which are sealed as the setting says. */
   private void change(Map<String, Optional<byte[]>> replaced, LockSetting setting) {
     changing(replaced.keySet(), () -> keys.change(replaced, setting, files::change));
   }
@@ -481,7 +475,7 @@ public final class NodeHome implements AutoCloseable {
     return directory.resolve(NodeDirectory.NAME);
   }
 
-  /** Lets the next process in. */
+  /** Forgets the unsealed keys and releases the directory's lock. */
   @Override
   public synchronized void close() {
     keys.forget();

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Ends what a process of form 1 had begun in its directory: new contents lay beside the old ones,
- * and a list of what was to be done, renamed into place, was the moment of the change.
+ * Completes an interrupted change in a directory of format 1. That format staged new files beside
+ * the old ones, and committed by renaming a list of operations into place.
  */
 final class OlderFileSet {
   private static final String NEXT = ".next";
@@ -22,7 +22,7 @@ final class OlderFileSet {
     this.disk = disk;
   }
 
-  /** Goes forwards if it had come to its list, else leaves the old contents. */
+  /** Rolls forward if the commit list exists; otherwise keeps the old files. */
   void recover() throws IOException {
     Path commit = directory.resolve(NodeDirectory.COMMIT);
     if (Files.exists(commit)) {
@@ -43,7 +43,7 @@ final class OlderFileSet {
     disk.sync(directory);
   }
 
-  /** A file that is not there any more has its place already. */
+  /** Renames a staged file into place, unless that was done before the crash. */
   private void put(String name) throws IOException {
     if (Files.exists(next(name))) {
       disk.rename(next(name), directory.resolve(name));

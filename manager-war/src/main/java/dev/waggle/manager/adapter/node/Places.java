@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Tells where a data directory is. */
+/** Identifies a data directory by machine and inode, to detect copies. */
 final class Places {
   private static final Path MACHINE_ID = Path.of("/etc/machine-id");
 

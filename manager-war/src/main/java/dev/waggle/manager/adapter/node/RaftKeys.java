@@ -6,13 +6,13 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The form of {@code raft.key}: keys of 32 bytes, one after the other, numbered from 1. */
+/** The format of {@code raft.key}: concatenated keys of 32 bytes, numbered from 1. */
 public final class RaftKeys {
   static final int BYTES = 32;
 
   private RaftKeys() {}
 
-  /** With one more, a random one. */
+  /** Returns the keys with a new random key appended. */
   static byte[] extended(byte[] keys) {
     byte[] fresh = new byte[BYTES];
     new SecureRandom().nextBytes(fresh);

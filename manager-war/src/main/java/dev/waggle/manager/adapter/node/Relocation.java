@@ -7,16 +7,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where a node is reached after a restart, or a new lease: a machine may have other addresses by
- * then. Nothing is remembered but what was asked for, so an address that was away for a while is
- * taken again when it is back.
+ * Chooses a node's advertise address after a restart or a new DHCP lease. Only the requested
+ * address or interface is remembered, so an address that disappears is used again when it returns.
  */
 public final class Relocation {
   private final Addresses machine;
   private final Optional<String> option;
 
   /**
-   * @param option what the node is started with to be advertised
+   * @param option the advertise address that the node was started with, if any
    */
   public Relocation(List<SystemInterface> interfaces, Optional<String> option) {
     this.machine = new Addresses(interfaces, Optional.empty(), Optional.empty());
@@ -24,9 +23,9 @@ public final class Relocation {
   }
 
   /**
-   * What to ask for where an address was left to this machine: the interface that has it. The
-   * others will do for nobody, even while this one has no address: a tunnel, a second card. It is
-   * the address itself if the interface has several.
+   * Returns the interface to remember for an automatically chosen address. Other interfaces, such
+   * as a tunnel, are no substitute even while this one has no address. Returns the address itself
+   * if its interface has several.
    */
   public String left(String host) {
     return machine
@@ -36,12 +35,12 @@ public final class Relocation {
   }
 
   /**
-   * The host to tell others from now on; {@code told} as long as this machine has it, or as long as
-   * nothing better is known.
+   * Returns the host to advertise. Prefers {@code asked}, then {@code told} if this machine still
+   * has it, then another usable address. Falls back to {@code told}.
    *
-   * @param told the address that others know, which this machine once had
-   * @param asked an address or an interface
-   * @param ways this machine's addresses on its way to the other managers; absent if there are none
+   * @param told the address advertised so far
+   * @param asked the requested address or interface
+   * @param ways this machine's source addresses towards other managers; empty if there are none
    */
   public String host(String told, String asked, Optional<List<String>> ways) {
     boolean typed = NetUtil.createInetAddressFromIpAddressString(asked) != null;
@@ -55,19 +54,19 @@ public final class Relocation {
         .orElse(told);
   }
 
-  /** A card that waits for its IPv4 address may have an IPv6 one already. */
+  /** Requires the same IP family: an interface that awaits its IPv4 lease may have IPv6. */
   private boolean isFit(String host, String told, Optional<List<String>> ways) {
     return machine.interfaceOf(host).isPresent()
         && host.contains(":") == told.contains(":")
         && ways.filter(all -> !all.contains(host)).isEmpty();
   }
 
-  /** The address that a text means, if this machine has it. */
+  /** Resolves an address or interface name; empty unless this machine has the address. */
   private Optional<String> present(String text) {
     try {
       return Optional.of(machine.named(text)).filter(machine::has);
     } catch (RejectedException e) {
-      return Optional.empty(); // none yet, or more than one
+      return Optional.empty(); // the interface has no address yet, or several
     }
   }
 }

@@ -30,12 +30,12 @@ final class SealedFiles {
   static final String VERSION = "lock.version";
 
   /**
-   * The unlock key under each key that the operator may hold in its place, one a line. There until
-   * the key is fetched; empty if there is no other.
+   * The file with the new unlock key, encrypted under each older key that the operator may hold,
+   * one per line. It exists until the new key is fetched, and is empty if there is no older key.
    */
   static final String HANDOVER = "lock.handover";
 
-  /** Among the sealed keys: those other keys, one a line. */
+  /** The sealed entry that lists the unlock keys that the operator may hold, one per line. */
   private static final String HELD = "held";
 
   private static final List<String> KEYS = List.of(NodeDirectory.KEY, NodeHome.RAFT_KEY);
@@ -49,7 +49,7 @@ final class SealedFiles {
   private MembershipFile keys = NO_KEYS;
   private volatile boolean locked;
 
-  /** One of the ways to change the set. */
+  /** Commits a change: {@link FileSet#change} or {@link FileSet#begin}. */
   interface Commit {
     void of(Map<String, Optional<byte[]>> changed) throws IOException;
   }
@@ -60,13 +60,13 @@ final class SealedFiles {
     this.agent = agent;
   }
 
-  /** Forgets all that is in memory: if the set is sealed, it is locked now. */
+  /** Drops the keys from memory, which locks a sealed set. */
   void forget() {
     locked = isSealed();
     hold(Optional.empty(), NO_KEYS);
   }
 
-  /** Deletes open copies of what is sealed; a process may have been killed before it did. */
+  /** Deletes plaintext copies of sealed keys, which a killed process may have left. */
   void tidy() throws IOException {
     if (isSealed()) {
       aside.deleteKeys();
@@ -81,7 +81,7 @@ final class SealedFiles {
     return locked;
   }
 
-  /** Whether that is the key, or stands for it; nothing is written. */
+  /** Unlocks with the unlock key or a {@link #HANDOVER} key; false if wrong. Writes nothing. */
   boolean unlock(byte[] typed) {
     return open(typed)
         || text(HANDOVER)
@@ -120,7 +120,7 @@ final class SealedFiles {
             .getBytes(UTF_8));
   }
 
-  /** Whether only a key opens the set that nobody is known to have; needs no key. */
+  /** Whether the only unlock key has not been fetched yet. Works while locked. */
   boolean hasOnlyUnfetchedKey() {
     return files.get(HANDOVER).filter(others -> others.length == 0).isPresent();
   }
@@ -145,7 +145,7 @@ final class SealedFiles {
   }
 
   /**
-   * Replaces files and takes the setting, all at once.
+   * Atomically replaces files and applies the autolock setting.
    *
    * @param changed an empty value deletes; while it is sealed, the name of a log that was set aside
    *     stands for its key
@@ -175,7 +175,7 @@ final class SealedFiles {
         : Optional.empty();
   }
 
-  /** All keys; {@code open} deletes them afterwards. */
+  /** Collects all keys to seal, and marks their plaintext files in {@code open} for deletion. */
   private MembershipFile takeKeys(Map<String, Optional<byte[]>> open, List<String> held)
       throws IOException {
     Map<String, Optional<byte[]>> taken = new TreeMap<>();

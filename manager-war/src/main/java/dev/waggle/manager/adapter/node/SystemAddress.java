@@ -23,8 +23,8 @@ final class SystemAddress {
   private record Found(String interfaceName, InetAddress address) {}
 
   /**
-   * The machine's only global address, IPv4 preferred on each interface: of its network cards, or
-   * where none has one (in a container) of what is neither loopback nor a containers' bridge.
+   * The machine's only global address, IPv4 preferred on each interface: of its network cards or,
+   * if they have none, of all interfaces but loopback and container bridges.
    *
    * @throws RejectedException if there is none, or more than one
    */
@@ -47,9 +47,9 @@ final class SystemAddress {
   }
 
   /**
-   * The address of an interface that was asked for by name: its IPv4, else its IPv6 one. IPv6
-   * addresses of the link are left aside: the kernel adds one to every interface, and nobody beyond
-   * the link could use it.
+   * The address of an interface that was asked for by name: its IPv4, else its IPv6 one. Link-local
+   * IPv6 addresses are ignored: the kernel adds one to every interface, and nobody beyond the link
+   * could use it.
    *
    * @throws RejectedException if it has none, or more than one
    */
@@ -81,7 +81,7 @@ final class SystemAddress {
     return found.stream().findFirst();
   }
 
-  /** The interface that has a global address; none of the machine itself or of its containers. */
+  /** Returns the interface with this global address, except loopback and container bridges. */
   Optional<SystemInterface> reachedBy(InetAddress address) {
     List<SystemInterface> up = interfaces.stream().filter(SystemInterface::up).toList();
     return ofKind(up, kind -> kind != Kind.LOOPBACK && kind != Kind.CONTAINERS).stream()

@@ -4,14 +4,13 @@ import java.net.InetAddress;
 import java.util.List;
 
 /**
- * A network interface as address rules see it.
+ * A network interface of this machine.
  *
  * @param addresses in the system's order
  */
 public record SystemInterface(String name, boolean up, Kind kind, List<InetAddress> addresses) {
-  /** What an interface is for. */
   public enum Kind {
-    /** A network card: what the host itself is reached by. */
+    /** A network card of the host. */
     DEVICE,
     LOOPBACK,
     /** A bridge of container networks. */

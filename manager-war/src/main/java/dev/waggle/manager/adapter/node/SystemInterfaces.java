@@ -20,12 +20,12 @@ public final class SystemInterfaces {
   private static final Pattern CONTAINERS =
       Pattern.compile("docker0|docker_gwbridge|br-[0-9a-f]{12}|veth[0-9a-f]{7}");
 
-  /** Each fails only if yet another interface goes in the microseconds that it takes. */
+  /** Enough, because a scan fails only if an interface disappears within its microseconds. */
   private static final int TRIES = 10;
 
   private SystemInterfaces() {}
 
-  /** One scan of all interfaces; fails if one of them goes meanwhile. */
+  /** One scan of all interfaces. Fails if an interface disappears meanwhile. */
   interface Scan {
     List<SystemInterface> all() throws IOException;
   }
@@ -33,7 +33,7 @@ public final class SystemInterfaces {
   /**
    * All interfaces in the kernel's order, without their temporary addresses.
    *
-   * @throws UncheckedIOException if the kernel does not tell them
+   * @throws UncheckedIOException if they cannot be read
    */
   public static List<SystemInterface> read() {
     TemporaryAddresses temporary = TemporaryAddresses.read();
@@ -60,10 +60,7 @@ public final class SystemInterfaces {
     }
   }
 
-  /**
-   * This machine's address on the way to another one, as the kernel would choose it; empty if there
-   * is no way. Nothing is sent.
-   */
+  /** Returns the source address for a peer; empty if there is no route. Sends nothing. */
   public static Optional<String> towards(InetSocketAddress other) {
     return Optional.ofNullable(other.getAddress())
         .flatMap(Routing::source)
@@ -71,7 +68,7 @@ public final class SystemInterfaces {
         .map(own -> TemporaryAddresses.read().stableFor(own).orElse(NetUtil.toAddressString(own)));
   }
 
-  /** This machine's stable address, if the other one would see a temporary one. */
+  /** Returns this machine's stable address if the peer would see a temporary one. */
   public static Optional<String> stableTowards(InetSocketAddress other) {
     return Optional.ofNullable(other.getAddress())
         .flatMap(Routing::source)

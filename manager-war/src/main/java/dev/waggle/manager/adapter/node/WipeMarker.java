@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Up to version 0.2, a node could found or join a swarm beside the marker of a failed wipe. */
+/** Handles stale markers of a failed wipe: up to 0.2, a node could init or join despite one. */
 final class WipeMarker {
   private WipeMarker() {}
 

@@ -5,9 +5,9 @@ import org.jgroups.protocols.TpHeader;
 import org.jgroups.util.MaxOneThreadPerSender;
 
 /**
- * Passes appends, their answers and signs of life up on the thread that has read them: they only go
- * into a queue or set a bit, and each further thread costs a write its wake-up twice. All else goes
- * to the thread pool, because joins and merges wait for other messages.
+ * Delivers appends, their answers and heartbeats on the thread that read them. They only enter a
+ * queue or set a flag, and a handoff would add two wake-ups to each write. All other messages go to
+ * the thread pool, because joins and merges wait for further messages.
  */
 final class DirectDelivery extends MaxOneThreadPerSender {
   static boolean takes(Message message) {

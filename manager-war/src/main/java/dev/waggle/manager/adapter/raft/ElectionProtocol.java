@@ -10,9 +10,10 @@ import org.jgroups.protocols.raft.RaftHeader;
 import org.jgroups.protocols.raft.election.BaseElection;
 
 /**
- * Waggle's elections in the place of the library's {@code ELECTION} (G3): brings views and votes to
- * the library's thread. In the library's own voting the view's coordinator collects votes for
- * others by its own, perhaps old, majority (R3, R4), on a thread that outlives the channel.
+ * Replaces jgroups-raft's {@code ELECTION} (G3 in {@code docs/design/raft-rules.md}), and only
+ * passes views and votes to the Raft thread. In the library's election, the view's coordinator
+ * counts votes against its own, possibly stale, majority (R3, R4), on a thread that outlives the
+ * channel.
  */
 public final class ElectionProtocol extends BaseElection {
   private static final short ID = 1520;
@@ -29,7 +30,7 @@ public final class ElectionProtocol extends BaseElection {
     this.receiver = receiver;
   }
 
-  /** The library would search the stack for its {@code RAFT}, which outlives stacks. */
+  /** Does nothing. The library would search the stack for {@code RAFT}, which is not in it. */
   @Override
   public void init() {}
 

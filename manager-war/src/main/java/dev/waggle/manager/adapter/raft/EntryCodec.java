@@ -21,16 +21,15 @@ import java.util.stream.Stream;
  */
 public final class EntryCodec {
   /**
-   * The newest format that is read. The number is one less than the format of the cluster object
-   * that the entry holds, so that an older version stops there with a clear message, and nowhere
-   * before.
+   * The newest readable format. An entry's format is one less than that of the cluster object in
+   * it, so an older version stops exactly at that entry, with a clear message.
    */
   public static final int FORMAT = (int) Cluster.FORMAT - 1;
 
-  /** What every released version reads. */
+  /** The format that every released version reads. */
   private static final int FIRST_FORMAT = 1;
 
-  /** An entry of this size is the most that one proposal may have. */
+  /** The maximum size of one entry, in bytes. */
   public static final int ENTRY_LIMIT = 2 << 20;
 
   private static final long MUCH_PAYLOAD = 4 << 20;
@@ -71,13 +70,14 @@ public final class EntryCodec {
 
   public static byte[] encode(Snapshot snapshot) {
     byte format = formatOf(snapshot.objects().stream());
-    // Payloads are what makes it large, and take no time to write twice; all else is the reverse.
+    // Encoding twice saves a copy. That pays only for payloads, which are large and quick to
+    // encode.
     return payloadBytes(snapshot) > MUCH_PAYLOAD
         ? EngineJson.log().toCborBehind(format, snapshot)
         : withFormat(format, EngineJson.log().toCbor(snapshot));
   }
 
-  /** The same bytes into a stream, so that they are never in memory as a whole. */
+  /** Encodes the snapshot into a stream, without holding all its bytes in memory. */
   public static void write(Snapshot snapshot, OutputStream to) throws IOException {
     to.write(formatOf(snapshot.objects().stream()));
     EngineJson.log().writeCbor(snapshot, to);
@@ -96,7 +96,7 @@ public final class EntryCodec {
     return read(bytes, Snapshot.class);
   }
 
-  /** A reader meets the cluster object of the new format before anything else that is new. */
+  /** Only the cluster object counts: it gets a new format before any other object uses it. */
   private static byte formatOf(Stream<StoredObject> objects) {
     long state =
         objects
@@ -130,9 +130,7 @@ public final class EntryCodec {
     }
   }
 
-  /**
-   * The log holds what this version cannot read: the node must stop, since it cannot go on right.
-   */
+  /** Thrown if this version cannot read an entry. The node must stop, or it would diverge. */
   public static final class UnreadableEntryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.raft;
 import dev.waggle.manager.core.membership.raft.Callback;
 import java.util.concurrent.CompletableFuture;
 
-/** A future that the node's answer completes. */
+/** Adapts a Raft {@link Callback} to a future. */
 public final class FutureCallback<T> extends CompletableFuture<T> implements Callback<T> {
   @Override
   public void done(T result) {

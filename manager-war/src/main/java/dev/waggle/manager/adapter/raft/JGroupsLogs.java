@@ -6,9 +6,9 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jgroups.logging.LogFactory;
 
-/** Where JGroups logs, and how much. */
+/** Configures the logging of JGroups. */
 final class JGroupsLogs {
-  /** Kept: a logger that nobody holds forgets its level. Each refused peer would print a trace. */
+  /** Muted: each refused peer would log a trace. Held, as a collected logger loses its level. */
   private static final List<Logger> CONNECTIONS =
       List.of(
           Logger.getLogger(RaftPort.class.getName()),
@@ -18,7 +18,7 @@ final class JGroupsLogs {
 
   private JGroupsLogs() {}
 
-  /** Before any other class of JGroups is initialized: it would take an slf4j that is around. */
+  /** Must run before JGroups initializes, or it would use any slf4j on the class path. */
   static void configure() {
     LogFactory.useJdkLogger(true);
     CONNECTIONS.forEach(logger -> logger.setLevel(Level.SEVERE));

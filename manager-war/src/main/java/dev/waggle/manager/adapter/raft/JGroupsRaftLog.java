@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
-/** The log of transactions over a JGroups RAFT group: encodes them, and tells how they ended. */
+/** A {@link ProposalLog} on a Raft group: encodes transactions and reports their outcomes. */
 public final class JGroupsRaftLog implements ProposalLog {
   private final RaftGroup group;
   private final OwnEntries own;

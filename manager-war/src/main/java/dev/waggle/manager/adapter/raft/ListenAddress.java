@@ -14,8 +14,8 @@ final class ListenAddress {
   private ListenAddress() {}
 
   /**
-   * That address if this machine has it, otherwise all of its addresses: another machine may
-   * forward connections, or this one may get the address in a moment.
+   * Returns the advertised address if this machine has it, otherwise the wildcard address: another
+   * machine may forward connections, or this one may get the address soon.
    */
   static InetAddress listening(InetAddress told) {
     try {

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The log's second thread: it writes snapshots, and refills the reserve. */
+/** The log's background thread: writes snapshots, and refills the reserve of disk space. */
 final class LogUpkeep {
   private static final System.Logger LOG = System.getLogger(LogUpkeep.class.getName());
   private static final long LONGEST_PAUSE_SECONDS = 60;
@@ -47,7 +47,7 @@ final class LogUpkeep {
     }
   }
 
-  /** To end it with. */
+  /** Returns the executor, for shutdown. */
   ExecutorService thread() {
     return thread;
   }

@@ -14,11 +14,12 @@ final class LossAtStart {
   private LossAtStart() {}
 
   /**
-   * Accepts the loss if the configuration names it. Without a name only the only voter goes on:
-   * nobody else can have the record, and a name that stands in a unit file is not the next one's.
+   * Accepts the loss if {@code --accept-cut} names the record. The bare option is enough only for a
+   * sole voter, where no other copy can exist. Others need the name, so that an option left in a
+   * unit file does not accept the next loss, too.
    *
-   * @param alone whether the others' votes are not to count any more
-   * @throws RaftStartException if nobody can bring the record back, with what to type
+   * @param alone whether this member is forcing a new cluster
+   * @throws RaftStartException if no other member can resend the record
    */
   static void check(RaftConfig config, RaftLog log, boolean alone) {
     if (log.lost().isEmpty()) {

@@ -25,7 +25,7 @@ public final class OwnEntries {
     return entry;
   }
 
-  /** What {@link EntryCodec#decode} would give, if these are the bytes of the last proposal. */
+  /** Returns the last proposal's transaction if these are its bytes, and forgets it. */
   public Optional<Transaction> take(byte[] entry) {
     return Optional.ofNullable(last.getAndSet(null))
         .filter(own -> own.entry().equals(ByteBuffer.wrap(entry)))

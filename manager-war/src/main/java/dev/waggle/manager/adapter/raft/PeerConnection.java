@@ -23,7 +23,7 @@ final class PeerConnection extends TcpConnectionNonBlocking {
   private volatile long heardAt;
   private volatile boolean endedThere;
 
-  /** Of a peer that connected: reads its address, which takes as long as the peer likes. */
+  /** Wraps an accepted socket. Blocks until the peer has sent its address. */
   PeerConnection(Socket accepted, RaftPort port) throws Exception {
     super(accepted, port, RaftPort.MOST_WAITING);
     this.port = port;
@@ -36,7 +36,7 @@ final class PeerConnection extends TcpConnectionNonBlocking {
     this.dialled = true;
   }
 
-  /** Returns at once; the library holds the lock of all lines meanwhile. */
+  /** Dials in the background, because JGroups calls this under the lock of all connections. */
   @Override
   public void connect(Address to) {
     pending = true;
@@ -62,7 +62,7 @@ final class PeerConnection extends TcpConnectionNonBlocking {
     }
   }
 
-  /** A line that is dialled begins by itself. */
+  /** Starts an accepted connection. An outgoing one starts when its dial succeeds. */
   @Override
   public void start() {
     if (!dialled) {
@@ -76,8 +76,8 @@ final class PeerConnection extends TcpConnectionNonBlocking {
   }
 
   /**
-   * Whether it is worth keeping when the other side has dialled, too: something came on it a moment
-   * ago, or both dialled at the same time. Otherwise the other side knows that it is dead.
+   * Whether to keep this connection although the peer has opened another: it received data
+   * recently, or both sides dialled at once. Otherwise the peer must have found it dead.
    */
   boolean holds() {
     long now = System.nanoTime();
@@ -86,19 +86,19 @@ final class PeerConnection extends TcpConnectionNonBlocking {
     return isAnswered() && (speaks || atOnce);
   }
 
-  /** The library calls this for each message that has come. */
+  /** JGroups calls this for each received message. */
   @Override
   protected void updateLastAccessed() {
     heardAt = System.nanoTime();
     super.updateLastAccessed();
   }
 
-  /** Whether the other machine has taken it, if not yet the manager there. */
+  /** Whether TCP is connected, even if the handshake is not complete. */
   boolean isAnswered() {
     return sock.isConnected() && !isClosed();
   }
 
-  /** The other side has closed it. */
+  /** Records that the peer has closed the connection. */
   void endedThere() {
     endedThere = true;
   }
@@ -111,7 +111,7 @@ final class PeerConnection extends TcpConnectionNonBlocking {
     super.close();
   }
 
-  /** Messages that wait here go on another connection. */
+  /** Moves the queued messages to another connection. */
   void handOver(Connection other) {
     List<ByteArray> waiting = new ArrayList<>();
     queue.drainTo(waiting);

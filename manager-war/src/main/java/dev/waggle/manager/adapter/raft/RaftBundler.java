@@ -7,10 +7,10 @@ import org.jgroups.PhysicalAddress;
 import org.jgroups.protocols.PerDestinationBundler;
 
 /**
- * A sender for each member, so that a slow one does not hold up the others. The library starts one
- * for any message, also after it has ended that member's, or all of them: such a thread runs for
- * ever and keeps the whole manager in memory. And a sender that two threads start at once may wait
- * at a queue that nobody fills. Shared between threads; sending only queues.
+ * Has a sender thread per member, so that a slow one does not delay the others. Fixes two faults of
+ * the superclass. It starts a sender even for a removed member or after a stop, which leaks the
+ * thread and the whole manager. And a sender that two threads start at once may wait on the wrong
+ * queue. Thread-safe; sending only queues.
  */
 final class RaftBundler extends PerDestinationBundler {
   private boolean stopped;
@@ -30,8 +30,8 @@ final class RaftBundler extends PerDestinationBundler {
   }
 
   /**
-   * All that are not in the view: a voter is talked to until it is back, with another address. Who
-   * is still talked to gets a new sender.
+   * Stops the senders of all addresses outside the view. An absent voter keeps getting messages
+   * until it returns with a new address. A sender that is still needed is recreated.
    */
   @Override
   protected synchronized void removeLeftMembers(List<Address> left) {
@@ -42,7 +42,7 @@ final class RaftBundler extends PerDestinationBundler {
     return !to.equals(NULL) && !(to instanceof PhysicalAddress) && !members.contains(to);
   }
 
-  /** For good: a channel is connected only once. */
+  /** Stops permanently, because a channel is connected only once. */
   @Override
   public synchronized void stop() {
     stopped = true;

@@ -14,24 +14,24 @@ import java.util.Optional;
 import org.jgroups.JChannel;
 
 /**
- * The connection to the group: one {@link RaftStack} after the other, since none can be connected
- * twice. Opened and closed by one thread at a time; messages may be sent on any.
+ * The connection to the Raft group. Each attempt uses a new {@link RaftStack}, which can connect
+ * only once. Opened and closed by one thread at a time; any thread may send.
  */
 final class RaftChannel implements AutoCloseable {
   private static final System.Logger LOG = System.getLogger(RaftChannel.class.getName());
   private static final Duration LIMIT = Duration.ofSeconds(10);
 
-  /** So long the others may take to notice that this member's last connection is gone. */
+  /** How long the others may take to notice that this member's previous connection is gone. */
   private static final Duration FORMER_SELF_LIMIT = Duration.ofSeconds(30);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
 
-  /** A manager is there and has no time for us. */
+  /** How long to keep trying while a manager is reachable but too busy to respond. */
   private static final Duration BUSY_LIMIT = Duration.ofMinutes(2);
 
   /**
-   * Each attempt waits twice as long for answers as the one before, up to eight times. The first
-   * answer of the coordinator ends the wait.
+   * The join timeout doubles with each attempt, this many times at most. The coordinator's first
+   * answer ends the wait.
    */
   private static final int MOST_DOUBLED = 3;
 
@@ -67,7 +67,7 @@ final class RaftChannel implements AutoCloseable {
     }
   }
 
-  /** A member whose former self is still in the view is refused for a moment: try again. */
+  /** Joins the group. Retries while this member's previous process is still in the view. */
   void connect(RunningRaft raft) {
     long began = RunningRaft.now();
     long refusedAt = 0;
@@ -93,7 +93,7 @@ final class RaftChannel implements AutoCloseable {
               "a manager with raft id " + config.raftId() + " already runs: stop it first", e);
         }
       }
-      // Nobody's answer may also be this machine's own slowness.
+      // Scale the limit: the lack of an answer may be due to this machine's own slowness.
       long alone = LIMIT.toMillis() * raft.status().silenceLimit().toMillis();
       long limit = answered ? BUSY_LIMIT.toMillis() : alone / config.tuning().silence().toMillis();
       if (RunningRaft.now() - began > limit) {
@@ -139,14 +139,14 @@ final class RaftChannel implements AutoCloseable {
     }
   }
 
-  /** Nothing comes or goes any more; waits for others to say goodbye. */
+  /** Leaves the group. Blocks until the other members confirm or time out. */
   @Override
   public void close() {
     stack.ifPresent(RaftStack::close);
     stack = Optional.empty();
   }
 
-  /** Sends or loses. */
+  /** Sends a message, best effort. */
   void send(String to, RaftMessage message) {
     stack.ifPresent(
         s -> {

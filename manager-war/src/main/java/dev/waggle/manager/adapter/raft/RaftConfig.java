@@ -11,7 +11,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * What a member needs to open its group.
+ * The configuration of one member of a Raft group.
  *
  * @param dir the log's directory, used by nothing else
  * @param raftId {@code <node id>.<n>}; one per log, never used again once the log is lost
@@ -23,7 +23,7 @@ import javax.net.ssl.SSLContext;
  * @param tls both sides must show a manager's certificate; the context checks chain and role
  * @param acceptCut the name of the lost record that the operator accepts (R14), or {@link #ANY_CUT}
  * @param mayBeNew whether there may be no log yet: false for a member that has voted, which must
- *     not vote again as if it had none to lose
+ *     not vote again with an empty log
  */
 @RecordBuilder
 public record RaftConfig(
@@ -38,7 +38,7 @@ public record RaftConfig(
     Optional<String> acceptCut,
     boolean mayBeNew)
     implements RaftConfigBuilder.With {
-  /** What the option without a name stands for: enough for the only voter. */
+  /** The value of a bare {@code --accept-cut}, which is enough only for a sole voter. */
   public static final String ANY_CUT = "true";
 
   public RaftConfig {
@@ -53,8 +53,8 @@ public record RaftConfig(
   }
 
   /**
-   * The group of one epoch of a swarm. Two epochs that begin apart from each other may have the
-   * same number, but never the same name: their members do not merge (R11).
+   * Returns the group name for a swarm's epoch. Epochs that were started independently may have the
+   * same number, but never the same name, so their members do not merge (R11).
    */
   public static String group(ClusterId swarm, Epoch epoch) {
     return "waggle-" + swarm + "-" + epoch;

@@ -40,7 +40,7 @@ import org.jgroups.JChannel;
  * A member of the replicated log, from open to close. All methods may be called from any thread and
  * return at once, except {@link #open}, {@link #forceNewCluster} and {@link #close}. Futures are
  * completed on a thread of the group that may be used for short work. For proposals and reads that
- * is the Raft thread, which saves a wake-up: their callbacks must only hand over.
+ * is the Raft thread, which saves a wake-up: their callbacks must not block.
  */
 public final class RaftGroup implements AutoCloseable {
   /** The largest payload of one entry. */
@@ -83,10 +83,10 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   /**
-   * Opens the log, loads the machine from it and connects: as a new group of one (empty log, voters
-   * are this member alone), as a member that restarts, or as a learner that joins (voters without
-   * this member). Blocks up to some ten seconds, and two minutes beside managers that have no time
-   * for it; never call it on a request thread.
+   * Opens the log, loads the state machine from it and connects: as a new group of one (empty log,
+   * voters are this member alone), as a member that restarts, or as a learner that joins (voters
+   * without this member). Blocks up to about ten seconds, or two minutes if the other managers are
+   * busy; never call it on a request thread.
    *
    * @throws DamagedLogException if nothing of this member's log may be used
    * @throws RaftStartException with one line that says what to do; nothing is left open then
@@ -96,7 +96,7 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   /**
-   * @param disk opens the log's directory; another one than the real disk has faults
+   * @param disk opens the log's directory; tests use it to inject faults
    */
   static RaftGroup open(
       RaftConfig config,
@@ -119,10 +119,10 @@ public final class RaftGroup implements AutoCloseable {
   }
 
   /**
-   * This member's log alone becomes a new group (the quorum is lost for good). The configuration's
-   * group must be one of a new epoch that is already on disk as pending (R11); its voters are not
-   * checked. Returns when this member leads, all entries of its log are applied and a snapshot with
-   * itself as the only voter is on disk.
+   * Starts a new group from this member's log, after the quorum is lost for good. The
+   * configuration's group must be one of a new epoch that is already on disk as pending (R11); its
+   * voters are not checked. Returns when this member leads, all entries of its log are applied and
+   * a snapshot with itself as the only voter is on disk.
    */
   public static RaftGroup forceNewCluster(
       RaftConfig config, LogCipher cipher, StateMachine machine) {
@@ -136,7 +136,7 @@ public final class RaftGroup implements AutoCloseable {
     } catch (Exception e) {
       group.close();
       if (e instanceof InterruptedException) {
-        Thread.currentThread().interrupt(); // the process ends: the next one goes on
+        Thread.currentThread().interrupt(); // shutting down: the next start resumes
       }
       throw new RaftStartException(
           "--force-new-cluster failed to start the cluster (" + e + "): try again", e);
@@ -201,7 +201,7 @@ public final class RaftGroup implements AutoCloseable {
                     }));
   }
 
-  /** On the Raft thread. Closing the channel waits for others, so it has a thread of its own. */
+  /** Called on the Raft thread. Closing the channel blocks, so it runs on another thread. */
   private void failed(String why) {
     machine.stopped(why);
     Threads.daemon("raft-leaving-" + config.raftId(), connection::close).start();
@@ -211,8 +211,8 @@ public final class RaftGroup implements AutoCloseable {
    * Proposes an entry in a term in which this member leads.
    *
    * <p>Answered once the entry is committed and applied here. Fails with {@link NotLeaderException}
-   * if it certainly is not in the log, with {@link OutcomeUnknownException} if that cannot be told
-   * within the proposal time-out, and this member leads no more.
+   * if it certainly is not in the log, with {@link OutcomeUnknownException} if the outcome is
+   * unknown after the proposal timeout and this member no longer leads.
    *
    * @throws IllegalArgumentException if the payload is empty or larger than {@link #MOST_PAYLOAD}
    */
@@ -233,7 +233,7 @@ public final class RaftGroup implements AutoCloseable {
     return askDirectly((node, now, done) -> node.read(done));
   }
 
-  /** The same, which fails if this member does not lead in {@code term}, of all terms. */
+  /** Like {@link #readIndex()}, but fails unless this member leads in exactly this term. */
   public CompletableFuture<Long> readIndex(long term) {
     return askDirectly((node, now, done) -> node.read(term, done));
   }
@@ -273,9 +273,9 @@ public final class RaftGroup implements AutoCloseable {
     return ask((node, now, done) -> node.snapshot(() -> done.complete(null)));
   }
 
-  /** Writes the log anew with a cipher that has one more key; done when that is on disk. */
+  /** Re-encrypts the log with a cipher that has one more key. Completes when it is on disk. */
   public CompletableFuture<Void> reseal(LogCipher next) {
-    nextCipher = Optional.of(next); // a retry must not bring an earlier one back
+    nextCipher = Optional.of(next); // a retry must not use an older cipher
     return upkeep.run(() -> nextCipher.ifPresent(log::reseal));
   }
 
@@ -298,7 +298,7 @@ public final class RaftGroup implements AutoCloseable {
     return raft.status();
   }
 
-  /** How long ago the Raft thread last let time pass; it does so thrice a second or more. */
+  /** Returns the time since the Raft thread's last tick. It ticks at least thrice a second. */
   public Duration sinceLastStep() {
     return raft.sinceLastStep();
   }
@@ -308,21 +308,19 @@ public final class RaftGroup implements AutoCloseable {
     return log.lost();
   }
 
-  /** Whether this member had all that a leader had committed, at most that long ago. */
+  /** Whether this member was caught up with a leader's commits within the given time. */
   public boolean wasInformedWithin(Duration time) {
     return raft.wasInformedWithin(time);
   }
 
-  /**
-   * The Raft addresses of all managers, at each change: how a separated member finds them again.
-   */
+  /** Sets the managers' Raft addresses, by which a partitioned member finds them again. */
   public void updateManagers(List<InetSocketAddress> addresses) {
     connection.managers(addresses);
   }
 
   /**
-   * False while certificates are exchanged on the managers: a connection that breaks is then no
-   * sign of a dead member. True again after some seconds.
+   * Sets whether a broken connection makes its peer a suspect. Callers turn this off for some
+   * seconds while the managers' certificates are replaced.
    */
   public void suspectOnBrokenConnection(boolean suspect) {
     connection.suspectOnBrokenConnection(suspect);
@@ -390,7 +388,7 @@ public final class RaftGroup implements AutoCloseable {
     closeQuietly(log);
   }
 
-  /** The present connection; faults are put into it by tests. */
+  /** Returns the current channel, into which tests inject faults. */
   Optional<JChannel> channel() {
     return connection.channel();
   }

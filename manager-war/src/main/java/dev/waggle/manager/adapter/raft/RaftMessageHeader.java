@@ -35,7 +35,7 @@ public final class RaftMessageHeader extends RaftHeader {
     return format;
   }
 
-  /** Makes JGroups know this class before the first message comes. */
+  /** Triggers the static initializer, which must run before the first message arrives. */
   static void register() {}
 
   @Override

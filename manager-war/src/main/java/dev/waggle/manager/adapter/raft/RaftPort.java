@@ -22,25 +22,25 @@ import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port that managers listen on for each other, and all {@link PeerConnection}s through it. Each
- * connection has a thread of its own until both sides know each other, and a time limit for all of
- * that. The library does it on one thread, or under the lock of all connections, with a limit for
- * each read or none: there a silent peer keeps all others waiting.
+ * The port on which managers connect to each other, and all its {@link PeerConnection}s. Each
+ * handshake runs on its own thread, with one overall timeout. JGroups would run handshakes on one
+ * thread or under a global lock, with at best a timeout per read, so one silent peer would block
+ * all others.
  */
 final class RaftPort extends TcpServer {
   private static final System.Logger LOG = System.getLogger(RaftPort.class.getName());
 
-  /** So many messages wait for one member; further ones are lost on the way. */
+  /** The length of a member's send queue. Further messages are dropped. */
   static final int MOST_WAITING = 512;
 
   private static final int BUFFER = 65_536;
 
-  /** An answer of the other machine's kernel: it comes, or the line is cut. */
+  /** Short, because the peer's kernel answers a connect at once unless the network is down. */
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(1);
 
   /**
    * @param inner the address to listen on
-   * @param told the address that others know
+   * @param told the advertised address
    */
   record Place(InetAddress inner, InetAddress told, int port) {}
 
@@ -51,10 +51,10 @@ final class RaftPort extends TcpServer {
   private final Set<Connection> ending = ConcurrentHashMap.newKeySet();
 
   /**
-   * Opens the port; nobody is let in before {@link #start}.
+   * Binds the port. No connection is accepted before {@link #start}.
    *
-   * @param limit for TLS handshake and address together, on both sides
-   * @param known whether a manager has that address
+   * @param limit the timeout for the TLS handshake and address exchange, in both directions
+   * @param known whether an address belongs to a manager
    */
   RaftPort(
       Place place,
@@ -79,7 +79,7 @@ final class RaftPort extends TcpServer {
   private final class Ear extends Acceptor {
     @Override
     protected void handleAccept(Socket socket) throws SocketException {
-      socket.setSoLinger(true, 0); // TLS says goodbye when it is closed, and waits for it otherwise
+      socket.setSoLinger(true, 0); // or closing would block on TLS's close_notify
       unidentified.enter(socket);
       if (!inThread("raft-greeting", socket, () -> greet(socket))) {
         unidentified.leave(socket);
@@ -103,9 +103,9 @@ final class RaftPort extends TcpServer {
     T run() throws Exception;
   }
 
-  /** Closes the socket, which ends the step, if it is not done in time. */
+  /** Runs the step, and aborts it by closing the socket if it times out. */
   <T> T within(Socket socket, Step<T> step) throws Exception {
-    // The timer keeps a task that was cancelled until its time has come, and would keep the socket.
+    // The timer keeps a cancelled task until it is due, and with it the socket.
     AtomicReference<@Nullable Socket> late = new AtomicReference<>(socket);
     Future<?> end =
         timer.schedule(
@@ -118,11 +118,7 @@ final class RaftPort extends TcpServer {
     }
   }
 
-  /**
-   * On a thread of its own. If there is none the socket is closed; the port goes on listening.
-   *
-   * @return whether it runs
-   */
+  /** Runs the work on a new thread. If none can start, closes the socket and returns false. */
   boolean inThread(String name, Socket socket, Runnable work) {
     try {
       factory.newThread(work, name).start();
@@ -137,7 +133,7 @@ final class RaftPort extends TcpServer {
     }
   }
 
-  /** Under the lock with which {@link #stop} closes all lines. */
+  /** Runs under the lock with which {@link #stop} closes all connections. */
   @Override
   protected PeerConnection createConnection(Address to) throws Exception {
     if (!running()) {
@@ -168,7 +164,7 @@ final class RaftPort extends TcpServer {
     }
   }
 
-  /** The library flushes the old line first, and waits for as long as that is cut. */
+  /** Overridden because JGroups flushes the old connection, which blocks during a partition. */
   @Override
   public void replaceConnection(Address peer, Connection next) {
     if (conns.put(peer, next) instanceof PeerConnection previous) {
@@ -195,12 +191,12 @@ final class RaftPort extends TcpServer {
     return conns.get(peer) instanceof PeerConnection line && line.holds();
   }
 
-  /** A line was closed here that the other side had not refused. */
+  /** Records that this side closed a connection that the peer had accepted. */
   void gaveUp() {
     answered = true;
   }
 
-  /** Whether there is another manager that may only have had no time for us. */
+  /** Whether a manager accepted a connection, and so may only have been too busy to respond. */
   boolean isAnswered() {
     return answered;
   }
@@ -213,7 +209,7 @@ final class RaftPort extends TcpServer {
     super.connectionClosed(line);
   }
 
-  /** Whether messages go there now, and do not only wait for the line. */
+  /** Whether a connection to the peer is established, not merely being dialled. */
   boolean isConnectedTo(Address peer) {
     return established(peer).isPresent();
   }
@@ -238,7 +234,7 @@ final class RaftPort extends TcpServer {
     unidentified.close();
   }
 
-  /** Not for a caller that must not wait: closing waits for threads. */
+  /** Blocks until the connections' threads have ended. */
   @Override
   public void close() throws IOException {
     stop();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What arrives goes into the queue of the library's {@code RAFT}, which outlives the stack.
  */
 public final class RaftProtocol extends Protocol {
-  /** Part of each message, as released managers know it. */
+  /** The protocol id in each message. Released managers depend on this value. */
   static final short ID = 1521;
 
   static {
@@ -54,7 +54,7 @@ public final class RaftProtocol extends Protocol {
     election = carrier;
   }
 
-  /** Sends or loses; a member that no view has shown since the start cannot be reached. */
+  /** Sends a message, best effort. A member that was never in a view has no known address. */
   void send(String to, RaftMessage message) {
     Address address = addresses.get(to);
     ElectionProtocol votes = election;
@@ -62,14 +62,14 @@ public final class RaftProtocol extends Protocol {
       return;
     }
     if (message instanceof RaftMessage.InstallSnapshot) {
-      // Its bytes are still to be made: the node's thread must not stand so long.
+      // Encoding a snapshot is slow and must not block the Raft thread.
       Threads.daemon("raft-snapshot", () -> sendInTurn(address, votes, message)).start();
     } else {
       send(address, votes, message);
     }
   }
 
-  /** One at a time: each is in memory several times on its way. */
+  /** Sends one snapshot at a time, because each is copied in memory several times. */
   private void sendInTurn(Address address, ElectionProtocol votes, RaftMessage message) {
     synchronized (snapshotTurn) {
       send(address, votes, message);
@@ -81,7 +81,7 @@ public final class RaftProtocol extends Protocol {
     if (message instanceof RaftMessage.VoteRequest || message instanceof RaftMessage.VoteAnswer) {
       votes.send(address, message.term(), body);
     } else {
-      // The node repeats itself: the library would keep all that a dead line does not acknowledge.
+      // Raft retransmits by itself. JGroups would buffer all messages to a dead peer.
       down_prot.down(
           new BytesMessage(address, body)
               .putHeader(id, new RaftMessageHeader(message.term()))
@@ -89,7 +89,7 @@ public final class RaftProtocol extends Protocol {
     }
   }
 
-  /** Any thread of JGroups; the node's thread takes it from there. */
+  /** Decodes a message on any JGroups thread, and queues it for the Raft thread. */
   void received(Message message, RaftHeader header) {
     if (!(header instanceof RaftMessageHeader ours) || !ours.isKnownFormat()) {
       refuseFormat(message, header);

@@ -23,7 +23,7 @@ import org.jgroups.protocols.raft.NO_DUPES;
  * ours.
  */
 final class RaftStack implements AutoCloseable {
-  /** A learner waits long for an answer, and asks so often meanwhile: a request may be lost. */
+  /** Discovery requests during a learner's long join timeout, because one may be lost. */
   private static final int LEARNER_DISCOVERIES = 8;
 
   private final JChannel channel;
@@ -72,7 +72,7 @@ final class RaftStack implements AutoCloseable {
             election,
             raft);
     channel.name(config.raftId()).addAddressGenerator(() -> RaftAddresses.random(config.raftId()));
-    // It would answer anybody's multicast, without TLS. The channel's constructor creates it.
+    // The channel creates a diagnostics handler, which would answer any multicast without TLS.
     tcp.getDiagnosticsHandler().setEnabled(false);
     return new RaftStack(channel, tcp, discovery, raft);
   }
@@ -92,7 +92,7 @@ final class RaftStack implements AutoCloseable {
     return tcp;
   }
 
-  /** A node alone waits in vain for others to answer. */
+  /** Short for a sole voter, which expects no answers. */
   private static Duration joinTimeout(RaftConfig config) {
     return config.isAlone() ? Duration.ofMillis(300) : config.tuning().joinTimeout();
   }
@@ -110,12 +110,12 @@ final class RaftStack implements AutoCloseable {
     channel.connect(group);
   }
 
-  /** Whether somebody else is in the view. */
+  /** Whether the view has another member. */
   boolean hasCompany() {
     return channel.getView() != null && channel.getView().size() > 1;
   }
 
-  /** After it was closed: whether there is another manager that may only have had no time. */
+  /** After closing: whether a manager accepted a connection but may have been too busy. */
   boolean isAnswered() {
     return tcp.isAnswered();
   }

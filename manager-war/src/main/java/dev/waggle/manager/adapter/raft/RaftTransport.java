@@ -21,9 +21,9 @@ import org.jgroups.util.Util;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TCP between managers of which some may not reach each other, though a third reaches both: nobody
- * waits for the one that is cut off, and when the line is mended it is used at once. The library's
- * own {@code TCP} makes its port itself, so that {@link RaftPort} cannot take its place there.
+ * The TCP transport between managers. It tolerates partial partitions: no thread waits for an
+ * unreachable peer, and a repaired link is used at once. It replaces JGroups' {@code TCP}, which
+ * creates its own server and cannot use {@link RaftPort}.
  */
 public final class RaftTransport extends BasicTCP {
   private static final short ID = 1522;
@@ -32,10 +32,10 @@ public final class RaftTransport extends BasicTCP {
     ClassConfigurator.addProtocol(ID, RaftTransport.class);
   }
 
-  /** A connection is not closed again before it had this time to bring something. */
+  /** The minimum time between two resets of the connection to a silent member. */
   private static final long TRIAL_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** TLS handshake and addresses. Nobody waits for it, so it may take as long as a busy peer. */
+  /** The handshake timeout. It blocks nothing else, so it is long enough for a busy peer. */
   private static final Duration GREETING = Duration.ofSeconds(10);
 
   private final Map<Address, Long> closedAt = new ConcurrentHashMap<>();
@@ -43,25 +43,25 @@ public final class RaftTransport extends BasicTCP {
   private volatile @Nullable RaftPort port;
 
   RaftTransport() {
-    // Voters that are out of the view are talked to (R17); the library forgets where they are.
+    // Voters outside the view still get messages (R17), so their addresses must not expire.
     setLogicalAddrCacheExpiration(Duration.ofDays(3650).toMillis());
     msg_processing_policy = new DirectDelivery();
-    message_processing_policy = null; // a name here would replace it
+    message_processing_policy = null; // a policy name here would replace DirectDelivery
   }
 
   /**
-   * Nothing comes from these members. After an outage TCP repeats what is on its way later and
-   * later, up to two minutes; a new connection works as soon as the line does.
+   * Closes the connections to silent members. After an outage, TCP backs off its retransmissions
+   * for up to two minutes, whereas a new connection works as soon as the network does.
    */
   void silent(Collection<? extends Address> members) {
     long now = System.nanoTime();
     RaftPort open = port;
     for (Address member : members) {
       PhysicalAddress address = getPhysicalAddressFromCache(member);
-      // One that is being dialled has a limit of its own, which a busy member may need.
+      // Leave a pending dial to its own timeout, which a busy member may need in full.
       if (address != null && open != null && open.isConnectedTo(address) && isDue(address, now)) {
         closedAt.put(address, now);
-        // Closing waits for a writer who waits for the line.
+        // Closing may block behind a writer that is stuck on the connection.
         getThreadFactory()
             .newThread(() -> open.closeConnection(address, false), "raft-hang-up")
             .start();
@@ -74,7 +74,7 @@ public final class RaftTransport extends BasicTCP {
     return then == null || now - then > TRIAL_NANOS;
   }
 
-  /** Where managers come from. */
+  /** Sets the managers' addresses, whose handshakes are evicted last. */
   void managers(Collection<InetSocketAddress> addresses) {
     managers =
         addresses.stream()
@@ -83,12 +83,12 @@ public final class RaftTransport extends BasicTCP {
             .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Whether there is another manager that may only have had no time for us. */
+  /** Whether a manager accepted a connection, and so may only have been too busy to respond. */
   boolean isAnswered() {
     return opened().isAnswered();
   }
 
-  /** Closes all connections: what is sent next makes new ones. */
+  /** Closes all connections. The next sends open new ones. */
   void hangUp() {
     RaftPort open = port;
     if (open != null) {
@@ -131,7 +131,7 @@ public final class RaftTransport extends BasicTCP {
     opened().stop();
   }
 
-  /** A broken connection beside one that works is no sign of a dead member. */
+  /** Suspects the peer only if no other connection to it is open. */
   @Override
   public void connectionClosed(Connection closed) {
     if (!opened().isConnectedTo(closed.peerAddress())) {
@@ -139,7 +139,7 @@ public final class RaftTransport extends BasicTCP {
     }
   }
 
-  /** Never waits for a line: what cannot be sent is lost on the way. */
+  /** Never blocks on a connection. Data that cannot be sent is dropped. */
   @Override
   public void send(Address to, byte[] data, int offset, int length) throws Exception {
     opened().send(to, data, offset, length);

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Which members are short of disk space. Such a member adds one byte to each answer to an append,
- * so the leader knows it before its next write. Older versions ignore the byte. Thread-safe.
+ * Tracks the members that are short of disk space. They add one byte to each append answer, so the
+ * leader knows it before its next write. Older versions ignore the byte. Thread-safe.
  */
 final class ShortMembers {
   private static final int ANSWER_BYTES =
@@ -20,7 +20,7 @@ final class ShortMembers {
   private final Set<String> others = ConcurrentHashMap.newKeySet();
 
   /**
-   * @param isShort of this member's own disk; must not block
+   * @param isShort whether this member is short of disk space; must not block
    */
   ShortMembers(String self, BooleanSupplier isShort) {
     this.self = self;
@@ -37,7 +37,7 @@ final class ShortMembers {
     return marked;
   }
 
-  /** Notes what the bytes that the message was decoded from say. */
+  /** Records the sender's low-disk flag from the message's raw bytes. */
   void received(String from, RaftMessage message, byte[] bytes, int offset, int length) {
     if (!(message instanceof RaftMessage.AppendAnswer)) {
       return;
@@ -49,7 +49,7 @@ final class ShortMembers {
     }
   }
 
-  /** Of other members only a leader knows it. */
+  /** Whether the member is short of disk space. Only a leader knows this of other members. */
   boolean includes(String raftId) {
     return raftId.equals(self) ? isShort.getAsBoolean() : others.contains(raftId);
   }

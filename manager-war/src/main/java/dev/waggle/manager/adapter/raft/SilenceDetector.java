@@ -15,13 +15,13 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Also tells the transport which members are silent. The library excludes only members that the
- * coordinator does not hear: two members that are cut off from each other can stay in one view. Its
- * time limit suits a quiet machine, and so does the one for the answer of a suspect; both grow with
- * the time that this member waits for others at the moment.
+ * A failure detector that also reports silent members to the transport. JGroups excludes only
+ * members that the coordinator cannot reach, so two members that are cut off from each other can
+ * stay in one view. The timeouts for silence and for verifying a suspect suit an idle machine; both
+ * scale with Raft's current silence limit.
  *
- * <p>Any message counts as a sign of life, also for released managers. So a member that gets Raft's
- * messages is sent no heartbeats.
+ * <p>Any message counts as a heartbeat, also for released managers. So a member that gets Raft's
+ * messages is sent no extra heartbeats.
  */
 public final class SilenceDetector extends FD_ALL3 {
   static final short ID = 1523;
@@ -54,7 +54,7 @@ public final class SilenceDetector extends FD_ALL3 {
     };
   }
 
-  /** The checker sends them, which saves a timer. */
+  /** Does nothing: the timeout checker sends the heartbeats, which saves a timer. */
   @Override
   protected void startHeartbeatSender() {}
 

@@ -18,7 +18,7 @@ import org.jgroups.util.TimeScheduler;
  * from it, and no member that reports another one.
  */
 public final class SplitDetector extends MERGE3 {
-  /** After a hint so many turns search. Then one in so many does, for a split without a hint. */
+  /** After a hint, this many turns all search. Later only one turn in this many does. */
   static final int TURNS = 10;
 
   private final Supplier<List<String>> voters;
@@ -26,7 +26,7 @@ public final class SplitDetector extends MERGE3 {
 
   SplitDetector(Supplier<List<String>> voters) {
     this.voters = voters;
-    id = ClassConfigurator.getProtocolId(MERGE3.class); // as released managers know it
+    id = ClassConfigurator.getProtocolId(MERGE3.class); // the id that released managers use
     setMinInterval(500).setMaxInterval(1500);
   }
 

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * The bytes of one answer on their way: a small one is sent in one piece that says how long it is,
- * a large one in parts, once it has its turn. Without {@link #end} the rest is not sent.
+ * The output stream of one response. A small one is sent whole, with a Content-Length. A large one
+ * waits for a permit and is sent in chunks. Buffered bytes are lost without {@link #end}.
  */
 final class AnswerStream extends OutputStream {
-  /** So much of an answer is in memory. */
+  /** The most bytes of a response that are buffered. */
   static final int PART_BYTES = 64 * 1024;
 
   private final MultivaluedMap<String, Object> headers;
@@ -64,7 +64,7 @@ final class AnswerStream extends OutputStream {
     part.reset();
   }
 
-  /** Nothing comes any more. */
+  /** Sends the buffered rest of the response. */
   void end() throws IOException {
     if (!large) {
       headers.putSingle(HttpHeaders.CONTENT_LENGTH, Integer.toString(part.size()));
@@ -72,7 +72,7 @@ final class AnswerStream extends OutputStream {
     sendPart();
   }
 
-  /** The connection stays open: it is the server's. */
+  /** Releases the permit. The server's stream stays open. */
   @Override
   public void close() {
     if (large) {

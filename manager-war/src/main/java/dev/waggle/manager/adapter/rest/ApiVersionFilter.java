@@ -77,7 +77,7 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
     return (root.endsWith("/") ? root.substring(0, root.length() - 1) : root) + path;
   }
 
-  /** What the client asked for; the highest that is served when it named none. */
+  /** Returns the API version that the client requested, or by default the highest. */
   public static ApiVersion of(HttpServletRequest request) {
     return request.getAttribute(PROPERTY) instanceof ApiVersion version
         ? version
@@ -94,7 +94,7 @@ public final class ApiVersionFilter implements ContainerRequestFilter {
     return new Sent(Payload.owning(body), of(request), isNamed(request), registryAuth, false);
   }
 
-  /** What the client's own node offers, which may be of another release than this leader. */
+  /** Returns the highest API version of the client's node, which may run another release. */
   static ApiVersion highest(ContainerRequestContext request) {
     return highest(request.getHeaderString(Headers.API_VERSION));
   }

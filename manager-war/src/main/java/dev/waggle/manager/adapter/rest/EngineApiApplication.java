@@ -34,9 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The resources and providers of the manager, named by hand: nothing else of the server answers.
- */
+/** Lists the manager's resources and providers explicitly, so that the server adds none. */
 @ApplicationPath("/")
 public class EngineApiApplication extends Application {
   @Override
@@ -44,7 +42,7 @@ public class EngineApiApplication extends Application {
     return all().stream().filter(type -> !isHandedOver(type)).collect(Collectors.toSet());
   }
 
-  /** The beans themselves: see {@link #isHandedOver}. */
+  /** Returns the resources that are registered as instances: see {@link #isHandedOver}. */
   @Override
   @SuppressWarnings("deprecation")
   public Set<Object> getSingletons() {
@@ -113,10 +111,7 @@ public class EngineApiApplication extends Application {
         FaultMapper.class);
   }
 
-  /**
-   * Jersey must neither hold back bytes (8 KB by default) nor bring JSON of its own, nor look in
-   * each request for constraints of Bean Validation: there are none.
-   */
+  /** Disables Jersey's 8 KB response buffer, its JSON providers, and unused Bean Validation. */
   @Override
   public Map<String, Object> getProperties() {
     return Map.of(

@@ -20,7 +20,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 import java.util.SortedMap;
 
-/** Why a task waits, or runs where it runs: the answer of every node. Docker has no such thing. */
+/** Explains for each node why a task can or cannot run there. Docker has no equivalent. */
 @RestResource
 @Path(Paths.EXPLAIN)
 public class ExplainResource {

@@ -7,8 +7,8 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
 /**
- * Whatever else ends a request, in Docker's error form: an unknown path or method is 404 (Docker
- * has no 405), a fault of ours is 500 and one line in the log.
+ * Maps all other exceptions to Docker's error format. An unknown path or method is 404 (Docker has
+ * no 405); an internal error is 500, and is logged.
  */
 public final class FaultMapper implements ExceptionMapper<Throwable> {
   private static final Logger LOG = System.getLogger(FaultMapper.class.getName());

@@ -36,12 +36,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
 
 /**
- * {@code GET /waggle/v1/history}: what this manager has written down, newest first. Parameters:
- * {@code since} and {@code until} (RFC 3339, or seconds since 1970 as {@code docker events} sends
- * them), {@code type}, {@code id}, {@code name}, {@code service} and {@code node} (ids), {@code
- * swarm} (default: the one this node was in last), {@code limit} (100, at most 1000), {@code
- * cursor} (the {@code Next} of the answer before), and those of {@link Stories}: {@code by}, {@code
- * text} and {@code fold}.
+ * {@code GET /waggle/v1/history}: the rows that this manager has recorded, newest first.
+ * Parameters: {@code since} and {@code until} (RFC 3339, or seconds since 1970 as {@code docker
+ * events} sends them), {@code type}, {@code id}, {@code name}, {@code service} and {@code node}
+ * (ids), {@code swarm} (default: the one this node was in last), {@code limit} (100, at most 1000),
+ * {@code cursor} (the {@code Next} of the answer before), and those of {@link Stories}: {@code by},
+ * {@code text} and {@code fold}.
  */
 @RestResource
 @Path(Paths.HISTORY)
@@ -74,7 +74,7 @@ public class HistoryResource {
   }
 
   /**
-   * @param readsSpecs whether the caller may see what errors quote
+   * @param readsSpecs whether the caller may see raw errors, which can quote a spec
    */
   Object answer(Function<String, Optional<String>> said, boolean readsSpecs) {
     UnaryOperator<HistoryRow> shown = readsSpecs ? row -> row : HistoryRow::unquoted;
@@ -99,7 +99,7 @@ public class HistoryResource {
                 : history.backwards(query, rows -> stories.rows(each(rows, shown))).orThrow());
   }
 
-  /** Before the search, which would otherwise tell what is hidden. */
+  /** Redacts rows before the search, whose matches would otherwise reveal the hidden text. */
   private static Iterator<HistoryRow> each(
       Iterator<HistoryRow> rows, UnaryOperator<HistoryRow> shown) {
     return StreamSupport.stream(
@@ -140,7 +140,7 @@ public class HistoryResource {
   }
 
   /**
-   * A parameter that is a time.
+   * Parses a time parameter.
    *
    * @throws RejectedException 400 unless it is RFC 3339 or seconds since 1970
    */

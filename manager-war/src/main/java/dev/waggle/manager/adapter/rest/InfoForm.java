@@ -8,7 +8,7 @@ import java.util.Map;
 final class InfoForm {
   private InfoForm() {}
 
-  /** Adds to the engine's answer what the version has. */
+  /** Adds the fields that this API version has and the engine's answer lacks. */
   static void fit(Map<String, Object> info, ApiVersion version) {
     for (String name : List.of("ContainerdCommit", "RuncCommit", "InitCommit")) {
       if (version.isBelow("1.49")

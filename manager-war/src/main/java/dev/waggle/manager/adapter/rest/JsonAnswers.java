@@ -7,10 +7,7 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.StreamingOutput;
 import java.util.Map;
 
-/**
- * Has answers written by the one codec: the content type is exactly {@code application/json},
- * without a charset.
- */
+/** Has {@link JsonBodyWriter} write responses, as {@code application/json} without a charset. */
 public final class JsonAnswers implements ContainerResponseFilter {
   @Override
   public void filter(ContainerRequestContext request, ContainerResponseContext response) {

@@ -1,7 +1,4 @@
 package dev.waggle.manager.adapter.rest;
 
-/**
- * What an answer says, to be written by {@link JsonBodyWriter}: the server has JSON writers of its
- * own, but none that is nearer to this class.
- */
+/** Wraps a response entity, so that {@link JsonBodyWriter} wins over the server's own writers. */
 record JsonBody(Object value) {}

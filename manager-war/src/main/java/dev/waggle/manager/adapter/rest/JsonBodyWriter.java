@@ -14,8 +14,8 @@ import java.lang.reflect.Type;
 import java.time.Duration;
 
 /**
- * Writes answers with the one codec; the body ends in a newline, as Docker's does. A large one is
- * never in memory as a whole, however slowly its client reads.
+ * Writes answers with {@link EngineJson}; the body ends in a newline, as Docker's does. A large one
+ * is never in memory as a whole, however slowly its client reads.
  */
 public final class JsonBodyWriter implements MessageBodyWriter<JsonBody> {
   /**

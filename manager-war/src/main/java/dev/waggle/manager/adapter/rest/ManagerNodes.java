@@ -5,9 +5,9 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.ManagerStatus;
 import dev.waggle.model.object.node.Reachability;
 
-/** What an answer adds to a node that is a manager. */
+/** Adds the manager status to nodes in API responses. */
 final class ManagerNodes {
-  /** Docker's words for two managers; they are printed as they are. */
+  /** Docker's warning for a swarm of two managers, which clients print verbatim. */
   static final String TWO_MANAGERS_WARNING =
       """
       WARNING: Running Swarm in a two-manager configuration. This configuration provides
@@ -17,12 +17,12 @@ final class ManagerNodes {
 
   private ManagerNodes() {}
 
-  /** Whether the node is a member of the log now. */
+  /** Whether the node is a member of the Raft group. */
   static boolean isMember(Node node) {
     return node.bookkeeping().raftId().isPresent();
   }
 
-  /** The node as it is answered: with manager status if it is a manager. */
+  /** Returns the node with its manager status, if it is a manager. */
   static Node answered(Node node, ManagerView view) {
     if (!isMember(node)) {
       return node;

@@ -6,7 +6,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import java.util.Map;
 
-/** The API's description. It is made for each request, so a node that is not asked pays nothing. */
+/** Serves the OpenAPI document. It is built for each request, and costs nothing otherwise. */
 @RestResource
 @Path(Paths.OPENAPI)
 public class OpenApiResource {

@@ -27,9 +27,9 @@ public record PinnedSpec(ServiceSpec spec, @Nullable List<String> warnings) {
       """;
 
   /**
-   * @param stored the image that the service has; empty for a new one. No task is replaced for an
-   *     image that the client has left as it is, or for a registry that is away
-   * @param digests asked with name and tag; not for a spec that is faulty or has a digest
+   * @param stored the service's current image; "" for a new service. It is kept if the client sent
+   *     it unchanged or the registry is unreachable, so that no task is replaced
+   * @param digests looks up {@code name:tag}; not called for an invalid or pinned spec
    */
   static PinnedSpec of(
       ServiceSpec sent, String stored, Function<String, Optional<String>> digests) {

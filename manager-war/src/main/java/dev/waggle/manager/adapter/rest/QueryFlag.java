@@ -17,7 +17,7 @@ public final class QueryFlag {
   /**
    * Go's {@code strconv.ParseBool}; empty is false.
    *
-   * @throws RejectedException 400 naming the parameter, with the parser's words behind it
+   * @throws RejectedException 400 naming the parameter, followed by Go's error text
    */
   public static boolean strict(String parameter, String value) {
     return parse(
@@ -31,7 +31,7 @@ public final class QueryFlag {
             + ": invalid syntax");
   }
 
-  /** The same with {@code invalid value for <parameter>: <value>} as the whole message. */
+  /** Like {@link #strict}, without Go's error text in the message. */
   public static boolean strictShort(String parameter, String value) {
     return parse(value, "invalid value for " + parameter + ": " + value);
   }

@@ -15,7 +15,7 @@ public final class RequestBody {
   /**
    * The body as {@code type}; an empty one is the empty object.
    *
-   * @throws RejectedException 400 with the decoder's words
+   * @throws RejectedException 400 with the decoder's message
    */
   public static <T> T decode(byte[] body, Class<T> type) {
     try {

@@ -8,10 +8,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A resource that lives as long as the application and keeps nothing of a request: what belongs to
- * one comes with the call, or is injected as what finds it. A resource of its own for each request
- * costs a twentieth of the server's part in it. The scope alone would not make it a bean, and a
- * normal scope would need an empty constructor.
+ * Marks a singleton REST resource. It keeps no request state: that comes as arguments, or through
+ * injected proxies. An instance per request would add 5% to the server's work. {@code @Singleton}
+ * alone does not define a bean, and a normal scope would need a no-argument constructor.
  */
 @Stereotype
 @Singleton

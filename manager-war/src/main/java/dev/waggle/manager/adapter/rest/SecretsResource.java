@@ -28,7 +28,7 @@ public class SecretsResource extends PayloadResource {
 
   @Override
   void requireDriver(String driver) {
-    proposals.stale(); // a node that is no manager says that first
+    proposals.stale(); // on a worker, fail with "not a manager" first
     engine.secretDrivers().require(driver);
   }
 

@@ -29,7 +29,7 @@ public class SettingsResource {
         .orElse(Cluster.Settings.DEFAULT);
   }
 
-  /** Changes what the body names; answers all settings. */
+  /** Changes the settings that the body names, and returns all settings. */
   @POST
   public Cluster.Settings change(byte[] body) {
     return proposals.submit(RequestBody.decode(body, SettingsChange.class).command());

@@ -88,7 +88,7 @@ public class SwarmSection {
     QuorumMargin.warning(state, view.log()).ifPresent(warning -> warn(section, warning));
     RestoreHold.warning(state).ifPresent(warning -> warn(section, warning));
     Map<NodeId, ShownStatus> others = new TreeMap<>(view.shown());
-    view.leaderNode().ifPresent(others::remove); // it has a warning of its own
+    view.leaderNode().ifPresent(others::remove); // the leader has a separate warning
     RefusedCalls.reported(others).ifPresent(warning -> warn(section, warning));
     ImageCleanup.warnings(state, views.shown()).forEach(warning -> warn(section, warning));
     Autolock.warning(state).ifPresent(warning -> warn(section, warning));

@@ -46,7 +46,7 @@ public class SystemResource {
     return ping("OK", builder);
   }
 
-  /** Docker says of its own body only, not of the one that GET would have. */
+  /** As in Docker, Content-Length is 0 and not the length of the GET response. */
   @HEAD
   @Path("_ping")
   public Response pingHead(@HeaderParam(Headers.BUILDER) @Nullable String builder) {
@@ -54,9 +54,9 @@ public class SystemResource {
   }
 
   /**
-   * A null header is left out.
+   * Builds the ping response.
    *
-   * @param builder which one the host's engine has, as the gate tells; old clients ask for it
+   * @param builder the engine's builder version, which old clients need; null omits the header
    */
   private Response ping(String body, @Nullable String builder) {
     return Response.ok(body.getBytes(StandardCharsets.US_ASCII))
@@ -82,7 +82,7 @@ public class SystemResource {
     details.forEach(answer::put);
     answer.remove("Experimental");
     engine.version().ifPresent(host -> components.addAll(componentsOf(host)));
-    // Last, and not in "Version": programs take that for Docker's, and find the others by position.
+    // Last, as programs find components by position. The top-level Version must stay Docker's.
     components.add(
         Map.of(
             "Name",
@@ -94,9 +94,7 @@ public class SystemResource {
     return answer;
   }
 
-  /**
-   * The host's engine under another name, because Waggle is "Engine", and containerd and the like.
-   */
+  /** Lists the host's components. Its engine is renamed "Docker", because Waggle is "Engine". */
   private static List<Object> componentsOf(Map<String, ?> host) {
     List<Object> components = new ArrayList<>();
     components.add(

@@ -29,7 +29,7 @@ public final class VersionParameter {
                         + (isNumber(value) ? "value out of range" : "invalid syntax")));
   }
 
-  /** The same with the short message that Docker has for secrets and configs. */
+  /** Like {@link #parse}, with Docker's shorter error message for secrets and configs. */
   public static long parseShort(String what, String value) {
     return number(value).orElseThrow(() -> refused("invalid " + what + " version"));
   }

@@ -15,7 +15,7 @@ import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 import org.jspecify.annotations.Nullable;
 
-/** Who is behind a connection, as far as the gate could prove it. */
+/** The identity of a connection's caller, as far as the gate could authenticate it. */
 public sealed interface Caller {
 
   /** The value of {@code X-Waggle-Caller}: one line, readable back by {@link #parse}. */
@@ -77,10 +77,10 @@ public sealed interface Caller {
   }
 
   /**
-   * A node whose certificate has expired. Behind the gate it is a worker, whose certificate opens
-   * least.
+   * A node whose certificate has expired. The application sees it as a worker, the role with the
+   * fewest rights.
    *
-   * @param mayRenew whether it may have the next one, as this manager knows it when it is asked
+   * @param mayRenew whether the node may renew its certificate, by this manager's current state
    */
   record Expired(String id, String cluster, BooleanSupplier mayRenew) implements Caller {
     boolean renewable() {
@@ -94,8 +94,8 @@ public sealed interface Caller {
   }
 
   /**
-   * A node with a valid certificate that this manager's state does not list. It has a stranger's
-   * limits. Behind the gate it is a worker.
+   * A node with a valid certificate that this manager's state does not list. It gets the limits of
+   * an unauthenticated caller. The application sees it as a worker.
    *
    * @param absent whether the state lacks the node, and not only this key. Such a node may ask for
    *     a session, to learn that it was removed
@@ -123,7 +123,7 @@ public sealed interface Caller {
       return "client " + name + " " + key;
     }
 
-    /** The client that a certificate names; empty for every other one. */
+    /** Returns the client that the certificate names; empty if it is no client certificate. */
     public static Optional<Caller> of(X509Certificate shown) {
       Matcher subject = SUBJECT.matcher(shown.getSubjectX500Principal().getName());
       return subject.matches()
@@ -134,9 +134,9 @@ public sealed interface Caller {
   }
 
   /**
-   * Somebody at the console, known by the cookie and the key of a session.
+   * A console user, authenticated by the cookie and the key of a session.
    *
-   * @param host the name of the manager that serves them
+   * @param host the name of the manager that serves the user
    * @param local whether only that manager knows the session
    */
   record Person(String name, ConsoleRole role, ConsoleSessionId session, String host, boolean local)
@@ -147,7 +147,7 @@ public sealed interface Caller {
                 + ConsoleSession.NAME
                 + ") (viewer|operator|administrator) ([0-9a-z]{25}) ([\\w.-]{1,64}) (local|stored)");
 
-    /** Any host name fits into the header: a line that cannot be read back would name nobody. */
+    /** Sanitizes the host name, so that the header can always be parsed. */
     public Person {
       String plain = host.replaceAll("[^\\w.-]", "_");
       host = plain.isEmpty() ? "_" : plain.substring(0, Math.min(plain.length(), 64));
@@ -165,9 +165,9 @@ public sealed interface Caller {
   }
 
   /**
-   * Somebody at the console who has shown no session. Behind the gate that is anybody.
+   * A console caller without a valid session. The application sees it as anonymous.
    *
-   * @param refusal the answer to all that needs a session
+   * @param refusal the response to every request that needs a session
    */
   record Visitor(String address, Route.Refused refusal) implements Caller {
     @Override
@@ -194,7 +194,7 @@ public sealed interface Caller {
     }
   }
 
-  /** What a node's certificate lets it do. */
+  /** The role in a node's certificate. */
   enum Role {
     MANAGER("manager"),
     WORKER("worker");
@@ -206,7 +206,7 @@ public sealed interface Caller {
     }
   }
 
-  /** Who that is to people who read it later; empty for somebody unknown. */
+  /** Returns the caller's name for the history; empty if the caller is anonymous. */
   default Optional<String> actor() {
     if (this instanceof Local local) {
       return Optional.of("uid " + Integer.toUnsignedString(local.uid()));
@@ -220,7 +220,7 @@ public sealed interface Caller {
     return nodeId().isEmpty() ? Optional.empty() : Optional.of("node " + nodeId());
   }
 
-  /** The node that its certificate names; empty for others. */
+  /** Returns the node id from the caller's certificate; "" if the caller is not a node. */
   default String nodeId() {
     if (this instanceof Expired expired) {
       return expired.id();
@@ -231,7 +231,7 @@ public sealed interface Caller {
     return this instanceof Node node ? node.id() : "";
   }
 
-  /** Whether it gets only what is left for those who are no members. */
+  /** Whether the caller gets the tighter limits for unauthenticated connections. */
   default boolean isStranger() {
     return this instanceof Anonymous
         || this instanceof Visitor
@@ -240,19 +240,17 @@ public sealed interface Caller {
         || this instanceof Expired expired && !expired.renewable();
   }
 
-  /**
-   * Whether it uses the node as one uses a Docker Engine: the swarm, and the host's engine, too.
-   */
+  /** Whether the caller may use the whole Docker API: the swarm and the host's engine. */
   default boolean isOperator() {
     return this instanceof Local || this instanceof Client;
   }
 
-  /** Whether it came through the console's listener, here or at the manager that forwards it. */
+  /** Whether the caller came through the console's port, here or on a forwarding manager. */
   default boolean isAtConsole() {
     return this instanceof Person || this instanceof Visitor;
   }
 
-  /** Whether it may do what that role may. Those who may use the whole API have every role. */
+  /** Whether the caller has the console role. Operators and managers have every role. */
   default boolean has(ConsoleRole role) {
     return this instanceof Person person
         ? person.role().includes(role)
@@ -263,9 +261,7 @@ public sealed interface Caller {
     return this instanceof Node node && node.role() == Role.MANAGER;
   }
 
-  /**
-   * The same as the managers know it now: what a former manager's certificate opens is a worker's.
-   */
+  /** Returns the caller with its current role: a former manager counts as a worker. */
   default Caller amongst(Managers managers) {
     return this instanceof Node node && node.isManager() && !managers.includes(node.id())
         ? new Node(node.id(), Role.WORKER, node.cluster())
@@ -273,9 +269,10 @@ public sealed interface Caller {
   }
 
   /**
-   * Who asks, where a manager forwards the request of another: that node.
+   * Returns the original caller of a request that this manager forwards. Returns this caller if the
+   * request is not forwarded, or came from the manager's own socket.
    *
-   * @param forwardedFor what the header says, which counts only if a manager wrote it
+   * @param forwardedFor the header's value, which is trusted only from a manager
    */
   default Caller onBehalfOf(@Nullable String forwardedFor) {
     return isManager() && forwardedFor != null
@@ -283,7 +280,7 @@ public sealed interface Caller {
         : this;
   }
 
-  /** Whether a forwarding manager names a process on its own host by this line. */
+  /** Whether the forwarded-for value names a process on the forwarding manager's host. */
   static boolean namesSocketOfManager(String forwardedFor) {
     return Local.FORWARDED.matcher(forwardedFor).matches();
   }

@@ -10,20 +10,20 @@ import java.util.function.BooleanSupplier;
  */
 @FunctionalInterface
 public interface Certificates {
-  /** What its owner may have. */
+  /** The validity of a certificate. */
   enum Worth {
-    /** All that its role opens. */
+    /** Valid: the node has all rights of its role. */
     VALID,
-    /** The next one. */
+    /** Expired, but the node may renew it. */
     ENDED,
-    /** To hear that the swarm goes on without it. */
+    /** Expired and not renewable. The node may only ask for the swarm's epoch. */
     FORGOTTEN
   }
 
-  /** What the state says of its node and key, whatever its dates are. */
+  /** Whether the state lists a certificate's node and key, regardless of its dates. */
   enum Listing {
     LISTED,
-    /** The node has replaced it, never had it, or has got it a moment ago. */
+    /** The node is listed with another key: this one is replaced, unknown or brand new. */
     OTHER_KEY,
     /** The node was removed, or has joined a moment ago. */
     NO_NODE
@@ -31,7 +31,7 @@ public interface Certificates {
 
   Worth of(X509Certificate shown);
 
-  /** Asked for each request. Without a state all are listed. */
+  /** Looks the certificate up, on each request. Without a state, all count as listed. */
   default Listing listing(X509Certificate shown) {
     return Listing.LISTED;
   }
@@ -39,15 +39,15 @@ public interface Certificates {
   /**
    * Calls the listener, on any thread, whenever a node may have been removed.
    *
-   * @return what ends the calls
+   * @return an action that unsubscribes the listener
    */
   default Runnable onRemoval(Runnable listener) {
     return () -> {};
   }
 
   /**
-   * Whether the root of a chain that a handshake has let in is still trusted; asked for each
-   * request of that connection, on its thread. Where roots never change it is.
+   * Returns a check of whether the root of an accepted chain is still trusted. The check runs for
+   * each request of the connection, on its thread. The default assumes that roots never change.
    */
   default BooleanSupplier stillTrusted(List<X509Certificate> chain) {
     return () -> true;

@@ -20,7 +20,7 @@ public final class ClientGuard {
 
   private ClientGuard() {}
 
-  /** The caller, unless it is a client that is not served now. */
+  /** Returns the caller, or a {@code Barred} one if it is a client that must be refused now. */
   public static Caller checked(Caller caller, Clients clients) {
     if (caller instanceof Caller.Client && !clients.isInformed()) {
       return UNINFORMED;
@@ -35,8 +35,8 @@ public final class ClientGuard {
   }
 
   /**
-   * Ends the connection, whatever it carries, when the client is served no more. It polls instead
-   * of being told, since a date that passes and a leader that is silent tell nobody.
+   * Resets the connection, even in mid-stream, once the client must be refused. This polls, because
+   * no event signals an expired certificate or a lost leader.
    */
   public static void watch(Channel channel, Caller.Client client, Clients clients) {
     Runnable poll =
@@ -52,11 +52,11 @@ public final class ClientGuard {
     channel.closeFuture().addListener(closed -> polls.cancel(false));
   }
 
-  /** Closes an open connection at once, whatever waits to be written. */
+  /** Closes an open connection at once, and discards pending writes. */
   public static void cut(Channel channel) {
-    // A reset: after a plain end, half the output of an exec would pass for all of it.
+    // Send a TCP reset: after a normal close, truncated exec output would look complete.
     channel.config().setOption(ChannelOption.SO_LINGER, 0);
-    // Below TLS, whose farewell would wait for a client that does not read.
+    // Bypass TLS, whose close_notify would wait for a client that does not read.
     channel.pipeline().firstContext().close();
   }
 }

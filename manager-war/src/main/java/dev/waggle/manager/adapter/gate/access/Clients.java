@@ -3,9 +3,9 @@ package dev.waggle.manager.adapter.gate.access;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** Who may use the API from another machine. Safe for use by several threads; no call blocks. */
+/** The remote clients that may use the API. Thread-safe; no call blocks. */
 public interface Clients {
-  /** Of a gate that serves none. */
+  /** Refuses all remote clients. */
   Clients NONE =
       new Clients() {
         @Override
@@ -25,15 +25,16 @@ public interface Clients {
       };
 
   /**
-   * TLS that serves clients beside nodes; empty on a worker, and in a swarm that never had one.
+   * Returns the TLS context that accepts clients as well as nodes. Empty on a worker, and in a
+   * swarm that never had a client.
    *
-   * @param address of this machine, to which the connection has come
+   * @param address the local address of the connection
    */
   Optional<SSLContext> tls(String address);
 
-  /** Why the owner of the key with that digest is not served now; empty if it is. */
+  /** Returns why the client with this key digest is refused; empty if it is accepted. */
   Optional<String> refusal(String name, String key);
 
-  /** Whether this manager would have heard by now of a certificate that was revoked. */
+  /** Whether this manager's state is recent enough to know of revoked certificates. */
   boolean isInformed();
 }

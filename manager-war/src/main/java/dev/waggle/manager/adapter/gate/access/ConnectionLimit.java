@@ -20,7 +20,7 @@ public final class ConnectionLimit {
     this.perClient = perClient;
   }
 
-  /** Counts the connection until it closes or is released; false if it is one too many. */
+  /** Counts the connection until it closes or is released. Returns false if over the limit. */
   public boolean admit(Channel channel, String client) {
     if (!enter(client)) {
       return false;

@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The headers that only the gate may write, and the ones that end at it. What a client says in them
- * is taken away; a manager's certificate may say who asked it.
+ * Handles the gate's internal headers and the hop-by-hop headers. Both are stripped from a client's
+ * request. Only a manager may send the headers that describe a forwarded request.
  */
 public final class GateHeaders {
   private static final List<String> OURS = List.of(Headers.GATE, Headers.CALLER, Headers.BUILDER);
@@ -35,7 +35,7 @@ public final class GateHeaders {
 
   private GateHeaders() {}
 
-  /** A copy of a client's request without anything that it may not say. */
+  /** Returns a copy of the request without the headers that the caller may not set. */
   public static HttpRequest cleaned(HttpRequest request, Caller caller) {
     HttpHeaders headers = request.headers().copy();
     removeHopByHop(headers);
@@ -54,12 +54,12 @@ public final class GateHeaders {
         request.protocolVersion(), request.method(), request.uri(), headers);
   }
 
-  /** Takes out what is meant for one connection only, the headers named by it included. */
+  /** Removes the hop-by-hop headers, including those that {@code Connection} names. */
   public static void removeHopByHop(HttpHeaders headers) {
     for (String line : headers.getAll(HttpHeaderNames.CONNECTION)) {
       for (String name : line.split(",")) {
         String named = name.trim();
-        // Naming a header that frames the body would change where the message ends.
+        // Removing a header that frames the body would change where the message ends.
         if (!named.isEmpty()
             && !named.equalsIgnoreCase("content-length")
             && !named.equalsIgnoreCase("transfer-encoding")) {
@@ -79,7 +79,7 @@ public final class GateHeaders {
     return HOP_COUNT.matcher(value).matches() ? Integer.parseInt(value) : Integer.MAX_VALUE;
   }
 
-  /** Whether another node's gate sends this, for somebody who asked it. */
+  /** Whether another node's gate forwarded the request. */
   public static boolean isForwarded(HttpRequest request, Caller caller) {
     return !caller.isOperator()
         && !(caller instanceof Caller.Barred)
@@ -87,8 +87,8 @@ public final class GateHeaders {
   }
 
   /**
-   * The same from a node that is no manager, or none any more: it is not believed for whom it asks,
-   * and must not get for itself what another node asked for, its certificate least of all.
+   * Whether a worker or former manager forwarded the request. Its forwarded-for header is not
+   * trusted, and it must not receive what another node asked for, above all a certificate.
    */
   public static boolean isForwardedByNonManager(HttpRequest request, Caller caller) {
     return isForwarded(request, caller) && !caller.isManager();
@@ -100,7 +100,7 @@ public final class GateHeaders {
         || missedBody(answer);
   }
 
-  /** Whether the leader's gate says that it did not get the body, all of which was sent to it. */
+  /** Whether the leader's gate timed out waiting for a body that was sent in full. */
   public static boolean missedBody(HttpObject answer) {
     return answer instanceof HttpResponse head
         && head.status().equals(HttpResponseStatus.REQUEST_TIMEOUT);

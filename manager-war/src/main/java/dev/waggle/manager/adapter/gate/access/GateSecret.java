@@ -6,8 +6,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * What proves to the server behind the gate that a request came through it: 32 random bytes that
- * live as long as the process and are written nowhere.
+ * The secret that proves to the application server that a request came through the gate: 32 random
+ * bytes that last as long as the process and are never stored.
  */
 public final class GateSecret {
   private final byte[] hex;
@@ -27,7 +27,7 @@ public final class GateSecret {
     return new String(hex, StandardCharsets.US_ASCII);
   }
 
-  /** Whether the value is this secret; takes as long for a near miss as for a far one. */
+  /** Compares the value with this secret in constant time. */
   public boolean matches(String value) {
     return MessageDigest.isEqual(hex, value.getBytes(StandardCharsets.UTF_8));
   }

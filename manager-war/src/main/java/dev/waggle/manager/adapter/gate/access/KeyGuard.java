@@ -34,7 +34,7 @@ public final class KeyGuard {
 
   private KeyGuard() {}
 
-  /** After the handshake. */
+  /** Stores the peer's certificate on the channel. Call it after the handshake. */
   public static void remember(Channel channel, SSLSession session) {
     try {
       X509Certificate own = (X509Certificate) session.getPeerCertificates()[0];
@@ -44,7 +44,7 @@ public final class KeyGuard {
     }
   }
 
-  /** The caller, unless it is a node that the state does not list with this key. */
+  /** Returns the caller, or an {@code Unlisted} one if the state lacks its node or key. */
   public static Caller checked(Channel channel, Caller caller, Certificates certificates) {
     Shown shown = channel.attr(SHOWN).get();
     if (shown == null || !(caller instanceof Caller.Node node)) {
@@ -57,8 +57,8 @@ public final class KeyGuard {
   }
 
   /**
-   * Writes into the request which certificate its node has presented. If a manager forwards the
-   * request, that is checked again: the leader may know more.
+   * Adds the calling node's certificate to the request as a header. In a forwarded request, checks
+   * the certificate in that header instead: the leader's state may be newer.
    */
   public static Caller stamped(
       Channel channel, Caller caller, HttpRequest request, Certificates certificates) {
@@ -90,7 +90,7 @@ public final class KeyGuard {
     }
   }
 
-  /** Calls back once the node is removed: an idle connection would keep its member's place. */
+  /** Calls back when the node is removed, or its idle connection would hold a member's slot. */
   public static void watch(
       Channel channel, Caller caller, Certificates certificates, Runnable removed) {
     Runnable check =
@@ -110,6 +110,6 @@ public final class KeyGuard {
         };
     Runnable unsubscribe = certificates.onRemoval(checkOnLoop);
     channel.closeFuture().addListener(closed -> unsubscribe.run());
-    checkOnLoop.run(); // it may have been removed a moment ago
+    checkOnLoop.run(); // the node may have been removed a moment ago
   }
 }

@@ -7,8 +7,5 @@ package dev.waggle.manager.adapter.gate.access;
 @FunctionalInterface
 public interface Managers {
 
-  /**
-   * @param nodeId the node that the certificate names
-   */
   boolean includes(String nodeId);
 }

@@ -10,13 +10,13 @@ import java.util.Optional;
  * loops.
  */
 public final class OriginGuard {
-  /** The refusal of what a former manager forwards. */
+  /** The error for a request that a former manager forwards. */
   public static final String NO_MANAGER =
       "the request was forwarded by a node that is no longer a manager: use another manager";
 
   private OriginGuard() {}
 
-  /** The caller, unless it is a manager that forwards a request which its origin may not send. */
+  /** Returns the caller, or a {@code Barred} one if the origin may not send the request. */
   public static Caller checked(Caller caller, HttpRequest request, Trust trust) {
     String said = caller.isManager() ? request.headers().get(Headers.FORWARDED_FOR) : null;
     if (said == null || Caller.namesSocketOfManager(said)) {
@@ -34,7 +34,7 @@ public final class OriginGuard {
         .orElse(caller);
   }
 
-  /** Why a manager's request that was let in would be refused now; empty for other callers. */
+  /** Rechecks a manager's running request. Returns the refusal that it would get now, if any. */
   public static Optional<Route.Refused> expired(Caller caller, HttpRequest request, Trust trust) {
     if (!caller.isManager()) {
       return Optional.empty();

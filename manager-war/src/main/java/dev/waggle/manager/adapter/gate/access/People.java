@@ -2,15 +2,15 @@ package dev.waggle.manager.adapter.gate.access;
 
 import java.util.Optional;
 
-/** Who has a session of the console, as this manager knows it. Thread-safe; no call blocks. */
+/** The console's users and sessions, as this manager knows them. Thread-safe; no call blocks. */
 public interface People {
-  /** The beginning of the name of a session's cookie. */
+  /** The prefix of a session cookie's name. */
   String COOKIE = "waggle-";
 
-  /** What browsers take only over HTTPS, and only from the host itself. */
+  /** The prefix of a cookie that browsers accept only over HTTPS and from the host itself. */
   String SECURE_COOKIE = "__Host-" + COOKIE;
 
-  /** Of a gate that serves no console. */
+  /** Knows no sessions: for a gate without a console. */
   People NONE =
       new People() {
         @Override
@@ -32,13 +32,13 @@ public interface People {
         public void refused(String what) {}
       };
 
-  /** Whose valid session has these two halves. */
+  /** Returns the user whose valid session has this cookie and this key. */
   Optional<Caller.Person> identify(String cookie, String key);
 
   /** Whether the session is still valid, and has at least the role that the person is given. */
   boolean holds(Caller.Person person);
 
-  /** Whether another program may have got this key, because its page's port has been free. */
+  /** Whether the key is view-only: its port was free, so another program may have read it. */
   boolean onlyViews(String key);
 
   /** Notes that a request to the console got 401 or 403. */

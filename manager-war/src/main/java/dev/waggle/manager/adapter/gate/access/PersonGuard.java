@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** The check of a console session, for each request. Runs on the event loops. */
 public final class PersonGuard {
-  /** A browser has one for each manager that it has used on a host. */
+  /** A browser holds one cookie for each manager that it has used on a host. */
   private static final int MOST_COOKIES = 32;
 
   private static final Route.Refused NO_SESSION =
@@ -33,14 +33,14 @@ public final class PersonGuard {
 
   private PersonGuard() {}
 
-  /** Whether the request's key, which {@link #caller} takes out, is only good for viewing. */
+  /** Whether the request's key is view-only. Call it before {@link #caller} removes the key. */
   public static boolean onlyViews(HttpRequest request, Trust trust) {
     String key = request.headers().get(Headers.KEY);
     return key != null && trust.people().onlyViews(key);
   }
 
   /**
-   * Who sends a request to the console's listener. Takes the session's secrets out of the request,
+   * Authenticates a request to the console's port. Removes the session's secrets from the request,
    * so that they reach neither a server nor another manager.
    *
    * @param starting whether this manager may not have loaded the session yet
@@ -68,11 +68,11 @@ public final class PersonGuard {
     if (onlyViews) {
       return asViewer(person.get(), request, PORT_WAS_FREE);
     }
-    // The session may have been ended meanwhile. It still shows that there is no leader.
+    // Without a leader the session may have been revoked. A viewer can still see the outage.
     return trust.clients().isInformed() ? person.get() : asViewer(person.get(), request, CUT_OFF);
   }
 
-  /** Any cookie of ours counts, since the managers behind one proxy each name their own. */
+  /** Tries every Waggle cookie, because each manager behind a proxy uses its own cookie name. */
   private static Optional<Caller.Person> identify(HttpHeaders headers, People people) {
     String key = headers.get(Headers.KEY);
     if (key == null) {
@@ -89,7 +89,7 @@ public final class PersonGuard {
         .findFirst();
   }
 
-  /** A request that only the lost role allows gets the reason, not the table's refusal. */
+  /** Downgrades the user to viewer. Returns {@code why} if the request needs the lost role. */
   private static Caller asViewer(Caller.Person person, HttpRequest request, Caller why) {
     Caller.Person viewer = person.asViewer();
     return OriginGuard.refusal(viewer, request).isPresent()
@@ -98,7 +98,7 @@ public final class PersonGuard {
         : viewer;
   }
 
-  /** The person for whom a manager forwards a request, unless the session is over. */
+  /** Checks the session of a forwarded request. Returns {@code Barred} if it is not valid. */
   static Caller forwarded(Caller.Person person, Trust trust) {
     if (person.local() ? person.role() == ConsoleRole.VIEWER : trust.people().holds(person)) {
       return person;

@@ -10,8 +10,8 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's connection takes no further request once the root of its certificate was rotated away.
- * What is under way goes on; the node itself has dialed anew since it got its next certificate.
+ * Refuses new requests on a node's connection once its certificate's root CA is rotated out.
+ * Running requests continue. The node has reconnected with its new certificate by then.
  */
 public final class RootGuard {
   private static final AttributeKey<@Nullable BooleanSupplier> TRUSTED =
@@ -19,7 +19,7 @@ public final class RootGuard {
 
   private RootGuard() {}
 
-  /** After the handshake. */
+  /** Stores the trust check for the peer's chain on the channel. Call it after the handshake. */
   public static void watch(Channel channel, SSLSession session, Certificates certificates) {
     try {
       channel
@@ -30,7 +30,7 @@ public final class RootGuard {
                       .map(X509Certificate.class::cast)
                       .toList()));
     } catch (SSLPeerUnverifiedException e) {
-      // A stranger has nothing to lose.
+      // An anonymous caller has no chain to check.
     }
   }
 

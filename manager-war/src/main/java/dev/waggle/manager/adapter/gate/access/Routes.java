@@ -10,26 +10,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The table of what is open to whom and where it is served. The first row that fits the path and
- * the method decides; what no row names is the engine's, and the engine is root on the host, so it
- * is open to operators only. Callers at the console's listener have a column of their own, and a
- * row that says nothing there is closed to them.
+ * The route table: who may send a request, and where it is served. The first row that matches path
+ * and method decides. All other paths go to the engine, which is root on the host, so only
+ * operators may use them. Console callers have their own column; a row without it is closed to
+ * them.
  */
 public final class Routes {
   private enum Open {
-    /** Nobody: for all but callers at the console, the row does not exist. */
+    /** Console callers only. The row is skipped for all others. */
     CONSOLE,
     LOCAL,
-    /** Also clients on other machines, but no node. */
+    /** The local socket and remote clients, but no nodes. */
     OPERATORS,
     /** Operators and managers. */
     MANAGERS,
-    /** The same without clients. */
+    /** The local socket and managers, but no remote clients. */
     PEERS,
     NODES,
-    /** Also those whose certificate has expired, for as long as the swarm waits for them. */
+    /** Nodes, including those with an expired certificate that may still be renewed. */
     AWAITED_NODES,
-    /** Also those that were removed, and those whose certificate has expired for good. */
+    /** Nodes, including removed ones and those whose certificate cannot be renewed. */
     FORMER_NODES,
     ANYONE;
 
@@ -57,9 +57,9 @@ public final class Routes {
     }
   }
 
-  /** Who may send a request through the console's listener: the lowest role. */
+  /** The lowest role that may send the request through the console's port. */
   private enum Console {
-    /** Also without a session. */
+    /** No session is needed. */
     ANYONE,
     VIEWER,
     OPERATOR,
@@ -84,7 +84,7 @@ public final class Routes {
      */
     AT_ONCE,
     AT_LEADER,
-    /** The same, but the gate does not send it again: the caller does. */
+    /** At the leader, but the gate does not retry: the caller does. */
     AT_LEADER_ONCE,
     /** Here; at the leader only if the caller asks for it, because it cannot reach the leader. */
     HERE_OR_RELAYED,
@@ -97,8 +97,7 @@ public final class Routes {
    * A row of the table.
    *
    * @param method may be "*"
-   * @param path its segments, beginning with which is enough if {@code below}; "*" is any one
-   *     segment
+   * @param path the segments, a prefix if {@code below} is set; "*" matches any one segment
    */
   record Row(
       String method, List<String> path, boolean below, Open open, Served served, Console console) {
@@ -109,7 +108,7 @@ public final class Routes {
       this(method, segments(path), path.endsWith(BELOW), open, served, console);
     }
 
-    /** One that is closed to the console. */
+    /** Creates a row that is closed to the console. */
     Row(String method, String path, Open open, Served served) {
       this(method, path, open, served, Console.NOBODY);
     }
@@ -162,20 +161,20 @@ public final class Routes {
           new Row("POST", Paths.JOIN, Open.ANYONE, Served.AT_LEADER_ONCE),
           new Row("*", Paths.RENEW, Open.AWAITED_NODES, Served.AT_LEADER_ONCE),
           new Row("*", Paths.AGENT + "/**", Open.NODES, Served.HERE_OR_RELAYED),
-          // Managers that were off for long must hear of a swarm that was recreated without them.
+          // A manager that was down for long must learn that the swarm was recreated without it.
           new Row("GET", Paths.EPOCH, Open.FORMER_NODES, Served.HERE),
           new Row("*", Paths.RAFT + "/**", Open.PEERS, Served.HERE),
           new Row("*", Paths.SEAT + "/**", Open.PEERS, Served.AT_LEADER_ONCE),
           new Row("*", Paths.FOLLOWED, Open.PEERS, Served.AT_ONCE),
-          // It holds the CA's key, which outlasts any client's certificate or console session.
+          // A backup holds the CA's key, which outlasts any client certificate or console session.
           new Row("*", Paths.BACKUP + "/**", Open.PEERS, Served.AT_LEADER),
           new Row("*", Paths.V1 + "/local/**", Open.LOCAL, Served.HERE),
           new Row("GET", Paths.OPENAPI, Open.MANAGERS, Served.HERE, Console.VIEWER),
           new Row("GET", Paths.HISTORY, Open.MANAGERS, Served.HERE, Console.VIEWER),
           new Row("GET", "events", Open.OPERATORS, Served.HERE),
-          // It sends rows as they are stored, and old ones may quote a service's environment.
+          // Sends history rows as stored, and old ones may quote a service's environment.
           new Row("GET", Paths.V1 + "/events", Open.OPERATORS, Served.HERE, Console.ADMINISTRATOR),
-          // A client or a person that made certificates or links would outlast its own.
+          // A client or user that could create certificates or links could outlive its own access.
           new Row("POST", Paths.CLIENTS + "/**", Open.PEERS, Served.AT_LEADER),
           new Row("POST", Paths.CONSOLE_LINKS, Open.LOCAL, Served.HERE, Console.ADMINISTRATOR),
           new Row("POST", Paths.CONSOLE_SESSION, Open.LOCAL, Served.HERE, Console.ANYONE),
@@ -185,7 +184,7 @@ public final class Routes {
           new Row("*", Paths.CONSOLE_CHANGES, Open.PEERS, Served.AT_LEADER_ONCE),
           new Row("GET", Paths.V1 + "/view/**", Open.MANAGERS, Served.HERE, Console.VIEWER),
           new Row("GET", Paths.V1 + "/past/**", Open.MANAGERS, Served.HERE, Console.VIEWER),
-          // It holds the raw error of the task, which may quote a variable or an argument.
+          // Shows the task's raw error, which may quote a variable or an argument.
           new Row(
               "GET",
               Paths.V1 + "/tasks/*/explain",
@@ -262,7 +261,7 @@ public final class Routes {
           new Row("*", "openapi/**", Open.LOCAL, Served.HERE),
           new Row("*", "**", Open.OPERATORS, Served.AT_ENGINE));
 
-  /** What the request asks for beside its path. */
+  /** The routing preference in a request's headers. */
   public enum Preference {
     NOTHING,
     /** {@link Headers#READ} */
@@ -352,7 +351,7 @@ public final class Routes {
           "this node's certificate has expired: it must renew it at a manager that lists the node");
     }
     if (caller instanceof Caller.Unlisted unlisted && !unlisted.absent()) {
-      // Never 503 for a ping: by that a node finds out that the dates of its new certificate are
+      // A ping must not get 503: the node would conclude that its new certificate's dates are
       // wrong.
       boolean triesElsewhere = row.open() == Open.NODES || row.open() == Open.AWAITED_NODES;
       return new Route.Refused(triesElsewhere ? 503 : 403, KeyGuard.OTHER_KEY);

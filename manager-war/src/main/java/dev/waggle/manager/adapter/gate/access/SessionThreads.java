@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The server's threads that people at the console hold. They are counted in the server, because a
- * request keeps its thread also when its client has left. Thread-safe.
+ * Limits the server threads that console users hold. They are counted in the server, not in the
+ * gate, because a request keeps its thread after its client disconnects. Thread-safe.
  */
 public final class SessionThreads {
-  /** Fewer than any queue in the server admits, so that one session fills none of them. */
+  /** Running requests per session: too few to fill any queue in the server. */
   private static final int RUNNING = 3;
 
-  /** With those that wait. A browser sends six requests at once. */
+  /** Running and waiting requests per session. A browser sends six at once. */
   private static final int PER_SESSION = 8;
 
   /**
@@ -32,7 +32,7 @@ public final class SessionThreads {
   private final SharedPool threads = SharedPool.ofPeople(IN_ALL, BELOW_ADMINISTRATOR, PER_SESSION);
   private final Map<ConsoleSessionId, WorkLimiter> sessions = new HashMap<>();
 
-  /** Waits for the session's turn, and returns what ends it; empty if there is none. */
+  /** Waits for a permit of the session. Returns its release action; empty if overloaded. */
   public Optional<Runnable> take(Caller.Person person) {
     Optional<WorkLimiter> entered = enter(person);
     if (entered.isPresent() && !entered.get().take()) {

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A pool that people at the console share with other callers. A session gets only a part of it. So
- * do all viewers and operators together, and all people, because an administrator can make more
- * sessions. Thread-safe.
+ * A pool of permits that console users share with other callers. There is a quota for each session,
+ * one for all viewers and operators together, and one for all console users, because an
+ * administrator can create more sessions. Thread-safe.
  */
 public final class SharedPool {
   private final int inAll;
@@ -20,12 +20,12 @@ public final class SharedPool {
   private int takenByPeople;
   private int takenBelow;
 
-  /** A session gets a quarter. */
+  /** Creates a pool of which one session may hold a quarter. */
   public SharedPool(int inAll) {
     this(inAll, Math.max(1, inAll / 4));
   }
 
-  /** Viewers and operators leave a quarter, and all people an eighth. */
+  /** Creates a pool of which non-administrators may hold 3/4, and all console users 7/8. */
   public SharedPool(int inAll, int perSession) {
     this(inAll, inAll - inAll / 8, inAll - inAll / 4, perSession);
   }
@@ -37,7 +37,7 @@ public final class SharedPool {
     this.perSession = perSession;
   }
 
-  /** A pool that has no other callers. */
+  /** Creates a pool for console users only. */
   public static SharedPool ofPeople(int inAll, int belowAdministrator, int perSession) {
     return new SharedPool(inAll, inAll, belowAdministrator, perSession);
   }
@@ -50,7 +50,7 @@ public final class SharedPool {
                 && (isAdministrator(person) || takenBelow < belowAdministrator));
   }
 
-  /** Takes a place until the same caller {@link #leave}s; false if there is none for it. */
+  /** Takes a permit until {@link #leave}. Returns false if the caller's quota is used up. */
   public synchronized boolean enter(Caller caller) {
     boolean room = hasRoom(caller);
     if (room) {

@@ -25,7 +25,7 @@ public final class TlsPeers {
     }
   }
 
-  /** The same for an incoming connection, where the certificate may have expired. */
+  /** Returns the node behind an incoming connection, whose certificate may have expired. */
   public static Optional<Caller> caller(SSLEngine engine, Certificates certificates) {
     return peer(engine)
         .map(
@@ -35,7 +35,7 @@ public final class TlsPeers {
                     : new Caller.Expired(
                         node.id(),
                         node.cluster(),
-                        // Its key may be replaced while the connection stands.
+                        // The node's key may be replaced while the connection is open.
                         () -> worth(engine, certificates) != Certificates.Worth.FORGOTTEN));
   }
 

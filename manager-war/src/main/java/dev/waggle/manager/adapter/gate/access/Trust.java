@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * What decides who a caller on the cluster port is. Each part is queried anew for each connection.
+ * The sources by which the gate authenticates callers. Each is queried for every connection.
  *
  * @param serverTls the node's certificate and the CA that callers are checked against; empty before
  *     the node has one

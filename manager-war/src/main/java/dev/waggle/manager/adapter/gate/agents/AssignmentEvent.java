@@ -16,11 +16,11 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as a server-sent event, encoded when the first stream comes to it. The streams that
- * carry the same table share its bytes. Thread-safe.
+ * A message as a server-sent event, encoded when the first stream needs it. Streams that carry the
+ * same network table share its bytes. Thread-safe.
  */
 final class AssignmentEvent {
-  /** A shorter text fits into a few packets as it is. */
+  /** Shorter JSON is not compressed: it fits into a few packets anyway. */
   static final int LEAST_PACKED = 4 << 10;
 
   private static final byte[] BEGIN = "data: ".getBytes(StandardCharsets.US_ASCII);
@@ -38,16 +38,16 @@ final class AssignmentEvent {
     this.encoders = encoders;
   }
 
-  @SuppressWarnings("ReferenceEquality") // to compare two tables costs as much as to encode one
+  @SuppressWarnings("ReferenceEquality") // comparing tables costs as much as encoding one
   boolean isOf(ManagerMessage other) {
     return message == other;
   }
 
   /**
-   * Its bytes for one stream; nobody may change them. A stream that ends cancels the result. Else
-   * agents that give up and dial anew would fill the encoders' queue faster than it drains.
+   * Returns the encoded event, which must not be modified. A stream that ends cancels the future,
+   * or reconnecting agents would fill the encoders' queue faster than it drains.
    *
-   * @param form of tables that the agent reads
+   * @param form the encoding of network tables that the agent reads
    */
   CompletableFuture<Iterator<byte[]>> parts(Packing.Form form) {
     if (message instanceof ManagerMessage.KeepAlive) {
@@ -66,7 +66,7 @@ final class AssignmentEvent {
     return keepAlive;
   }
 
-  /** One form of a table, for all streams that wait for it. */
+  /** One encoding of a network table, shared by all streams that wait for it. */
   private final class Shared {
     private final Packing.Form form;
     private @Nullable CompletableFuture<byte[]> bytes;
@@ -126,7 +126,7 @@ final class AssignmentEvent {
     return event;
   }
 
-  /** Secrets and configs become text only as the connection takes them. */
+  /** Encodes the data of secrets and configs lazily, as the connection drains. */
   private Iterator<byte[]> withPayloads() {
     JsonParts event = new JsonParts();
     event.write(BEGIN, 0, BEGIN.length);

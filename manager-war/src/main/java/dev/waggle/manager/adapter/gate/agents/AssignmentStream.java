@@ -31,9 +31,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One assignment stream as server-sent events. Nothing is written but when the connection takes it;
- * what waits is bounded, and a reader that falls behind is cut off. The control thread offers and
- * closes, and never waits; all else happens on the client's event loop.
+ * One assignment stream as server-sent events. It writes only as fast as the connection drains. The
+ * queue is bounded, and an agent that falls behind is disconnected. The control thread calls {@code
+ * offer} and {@code close}, which never block; all else runs on the client's event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class AssignmentStream implements AgentDispatch.Stream, Responder {
@@ -41,16 +41,16 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
 
   private static final Logger LOG = System.getLogger(AssignmentStream.class.getName());
 
-  /** After so many bytes the loop's other connections have their turn. */
+  /** The most bytes per write, so that the loop's other connections get their turn. */
   private static final int SLICE = 64 << 10;
 
-  /** A keep-alive may be so late before the gate speaks for the leader. */
+  /** How late the leader's keep-alive may be before the gate sends one itself. */
   private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** After this silence of the leader its agents are to look for another. */
+  /** If the leader is silent this long, the gate stops its keep-alives and agents fail over. */
   private static final long MOST_QUIET_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-  /** The timers of all streams end at multiples of this, and wake their event loop once. */
+  /** Timers are rounded up to multiples of this, so that many streams share one wake-up. */
   private static final long GRID_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final byte[] COMMENT = ":\n".getBytes(StandardCharsets.US_ASCII);
@@ -73,7 +73,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   private boolean stopped;
 
   /**
-   * @param request asks the leader, which answers by {@link #known}
+   * @param request registers the stream with the leader, which then calls {@link #known}
    */
   AssignmentStream(
       ClientConnection client,
@@ -91,7 +91,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
     request.accept(this);
   }
 
-  /** Whether it is the node's session; told before the first message. */
+  /** Starts the response, or refuses a session that is not current. Precedes all messages. */
   void known(boolean isCurrent) {
     onLoop(isCurrent ? this::begin : () -> client.finishWith(HeartbeatHandler.OVER));
   }
@@ -133,7 +133,7 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
     onLoop(this::end);
   }
 
-  /** A reader that takes nothing would never get the end, and keep its connection. */
+  /** Ends the response. Closes the connection if data is pending: the agent may never read. */
   private void end() {
     if (writing || part.isReadable() || parts.hasNext()) {
       client.close();
@@ -212,8 +212,8 @@ final class AssignmentStream implements AgentDispatch.Stream, Responder {
   }
 
   /**
-   * The agents must not take a long round of the leader, or a table that is long in encoding, for a
-   * dead stream: to open all their sessions again would cost the leader far more.
+   * Sends a keep-alive if one is overdue. Agents must not mistake a long round or a slow encoding
+   * for a dead stream: reopening all their sessions would cost the leader far more.
    */
   private void showLife() {
     long now = System.nanoTime();

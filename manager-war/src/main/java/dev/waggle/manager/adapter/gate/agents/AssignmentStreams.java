@@ -34,7 +34,7 @@ public final class AssignmentStreams implements Handler, AutoCloseable {
           work -> Threads.daemon("waggle-assignments", work),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  /** The leader offers a message to all its streams before the next one. */
+  /** One cached event is enough: the leader offers a message to all streams before the next. */
   private WeakReference<AssignmentEvent> last = new WeakReference<>(null);
 
   public AssignmentStreams(Assignments source) {

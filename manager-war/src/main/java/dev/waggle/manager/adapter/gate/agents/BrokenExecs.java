@@ -4,12 +4,12 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Execs whose stream has lost its node. Their client sees a plain end and asks for the exit code,
- * which is 0 for a process that runs on: half a backup would pass for a whole one. Safe for use by
- * several threads.
+ * Remembers execs whose connection to the node broke. The client sees a normal end of stream and
+ * asks for the exit code, which is 0 while the process still runs. Without this record, truncated
+ * output would look like success. Thread-safe.
  */
 final class BrokenExecs {
-  /** A client asks at once or never, so the oldest may go. */
+  /** A client asks for the exit code at once or never, so the oldest ids may be dropped. */
   private static final int MOST = 1_000;
 
   private final Set<String> ids = new LinkedHashSet<>();
@@ -20,7 +20,7 @@ final class BrokenExecs {
     }
   }
 
-  /** True once for each: who asks again learns what became of the process. */
+  /** Returns true once per broken exec. A second inspect shows the process's real state. */
   synchronized boolean take(String exec) {
     return ids.remove(exec);
   }

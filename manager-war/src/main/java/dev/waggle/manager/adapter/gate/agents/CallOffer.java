@@ -7,7 +7,7 @@ import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.model.id.NodeId;
 import java.util.concurrent.CompletableFuture;
 
-/** An agent's offer of a connection on which this manager can call it later. */
+/** Accepts a reverse connection from an agent, on which this manager can call it later. */
 public record CallOffer(NodeCalls calls) implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {

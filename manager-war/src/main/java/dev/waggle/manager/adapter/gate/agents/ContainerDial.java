@@ -16,19 +16,19 @@ import io.netty.util.concurrent.Promise;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Makes a node's waiting call the back connection of one request. Touched by the client
- * connection's event loop only.
+ * Turns a node's idle reverse connection into the backend connection of one request. Confined to
+ * the client connection's event loop.
  */
 final class ContainerDial {
   private static final int POLL_MILLIS = 10;
 
-  /** Twice the pause of an agent that has found this manager away. */
+  /** How long to wait for a node to connect: twice the agent's reconnect delay. */
   private static final int OFFER_MILLIS = 2_000;
 
-  /** A node offers one call after the other, and many clients may want one at once. */
+  /** How long to wait for a busy node: it opens one connection at a time, for many clients. */
   private static final int QUEUE_MILLIS = 30_000;
 
-  /** What an engine tells of an exec has the command line in it. */
+  /** Generous, because the engine's description of an exec includes the command line. */
   private static final int MOST_EXEC_BYTES = 4 << 20;
 
   private final NodeCalls calls;
@@ -47,7 +47,7 @@ final class ContainerDial {
     this.ready = client.eventLoop().newPromise();
   }
 
-  /** Succeeds when the agent has found the container; fails with an {@link Refusal}. */
+  /** Succeeds when the agent has found the container; fails with a {@link Refusal}. */
   Future<BackHandler> dial() {
     if (target.operation() == ContainerOperation.EXEC_INSPECT
         && target.exec().filter(target.reach().brokenExecs()::take).isPresent()) {
@@ -119,7 +119,7 @@ final class ContainerDial {
     call.read();
   }
 
-  /** A node gives up its waiting connection when it gets a new certificate. */
+  /** Retries once: a node closes its idle connection when it gets a new certificate. */
   private void hungUp() {
     if (calledAgain) {
       fail("has closed the connection: try again, and upgrade it if it runs an older version");

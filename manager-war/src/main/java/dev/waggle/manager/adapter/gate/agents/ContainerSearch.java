@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * The search for a container among the tasks on other nodes, for {@code docker exec}, {@code cp}
- * and the like. What this host's engine knows by a name stays this host's.
+ * and the like. A container of this host's engine with that name takes precedence.
  */
 public final class ContainerSearch implements Handler {
   private static final int SHORT_ID = 12;
@@ -32,7 +32,7 @@ public final class ContainerSearch implements Handler {
   private final RemoteContainer.Reach reach;
 
   /**
-   * @param timeout for a node's first answer
+   * @param timeout how long to wait for a node's first response
    */
   public ContainerSearch(NodeCalls calls, Duration timeout) {
     this.reach = new RemoteContainer.Reach(calls, new BrokenExecs(), timeout);
@@ -93,7 +93,7 @@ public final class ContainerSearch implements Handler {
         .thenApply(unknown -> unknown ? elsewhere : new NextHop.Unchanged());
   }
 
-  /** A manager whose own engine is stopped or frozen still reaches the others. */
+  /** Asks the local engine. If it is down or frozen, a long reference counts as unknown here. */
   private static CompletableFuture<Boolean> isUnknownHere(String reference, Upstreams upstreams) {
     boolean unmistakable = reference.length() >= SHORT_ID;
     CompletableFuture<Boolean> unknown =

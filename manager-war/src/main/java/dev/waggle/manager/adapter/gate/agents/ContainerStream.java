@@ -35,15 +35,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The gate's end of a call about a container. To the handlers behind it the call is a connection to
- * an engine: a request and input become {@link ExecFrame}s, and frames the bytes of the answer.
- * Touched by the client connection's event loop only.
+ * The gate's end of a reverse connection to a container's node. To later handlers it looks like a
+ * connection to an engine: it wraps the request and input in {@link ExecFrame}s, and unwraps the
+ * response. Confined to the client connection's event loop.
  */
 final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
-  /** A shell that is open should outlast a hiccup that a new request does not wait for. */
+  /** Multiplies the timeout once the stream is open, so that a shell survives a short stall. */
   private static final int PATIENCE_WHEN_OPEN = 2;
 
-  /** For a process to read what a client sent before it left. */
+  /** How long a process may take to read the input of a client that has disconnected. */
   private static final int DELIVERY_SECONDS = 600;
 
   private final RemoteContainer target;
@@ -72,7 +72,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     this.ready = ready;
   }
 
-  /** Ends a process's input by a frame: the call itself has to stay open both ways. */
+  /** Ends the process's input by a frame, because the connection must stay open both ways. */
   @Override
   public void endOutput(Channel call) {
     call.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
@@ -94,7 +94,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
             ExecFrame.OPEN.around(EngineJson.log().toJsonBytes(open))));
   }
 
-  /** Only seconds in which the gate reads count as the node's silence. */
+  /** Checks the timeouts each second. The node's silence counts only while the gate reads. */
   private void tick(ChannelHandlerContext ctx) {
     long most = patience.toSeconds() * (ready.isDone() ? PATIENCE_WHEN_OPEN : 1);
     if (hasLeft(client) && (!inputUnderWay || ++secondsWithoutClient > DELIVERY_SECONDS)) {
@@ -115,8 +115,9 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
   }
 
   /**
-   * To a reader a client that was killed looks like one that has no more input, and its process may
-   * never print again. A write of no bytes tells them apart; over TCP once a keep-alive has failed.
+   * Whether the client has disconnected. On reading, a killed client looks like one that only
+   * closed its input, and the process may never print again. An empty write tells them apart; over
+   * TCP only after a keep-alive has failed.
    */
   private static boolean hasLeft(Channel client) {
     if (client.isActive()
@@ -226,7 +227,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
         request.protocolVersion().equals(HttpVersion.HTTP_1_0));
   }
 
-  /** Beneath TLS, whose own close would wait for input that a process does not take. */
+  /** Bypasses TLS, whose close would wait behind input that the process does not read. */
   @Override
   public void close(ChannelHandlerContext ctx, ChannelPromise promise) {
     over = true;
@@ -254,7 +255,7 @@ final class ContainerStream extends ChannelDuplexHandler implements HalfClose {
     ctx.fireChannelInactive();
   }
 
-  /** A call that goes well is closed by the gate. */
+  /** Records a broken exec, unless the gate closed the connection, as it does on success. */
   private void noteLoss() {
     if (!over && ready.isSuccess() && target.operation() == ContainerOperation.EXEC_START) {
       target.exec().ifPresent(brokenExecs::add);

@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads a node's report. Its texts reach terminals, so they lose their control characters. */
+/** Parses a node's data report. Strips control characters, because the text reaches terminals. */
 final class DataReports {
   /** The kernel's limit of a path. */
   private static final int MAX_TEXT = 4096;
 
   private DataReports() {}
 
-  /** Empty if it is malformed, or does not answer the whole query. */
+  /** Returns the report; empty if it is malformed or does not answer the whole query. */
   static Optional<DataReport> read(byte[] json, DataQuery query) {
     try {
       return Optional.of(EngineJson.log().fromJson(json, DataReport.class))

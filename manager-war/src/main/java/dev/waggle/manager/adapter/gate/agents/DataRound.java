@@ -27,16 +27,16 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** One query to many nodes. All of it runs on the thread that waits for the answers. */
+/** Sends one data query to many nodes. Runs entirely on the thread that awaits the answers. */
 final class DataRound {
   private static final String NO_ANSWER = "does not answer";
   private static final String TOO_LARGE = "has too much to list";
   private static final int POLL_MILLIS = 10;
 
-  /** Half the calls of the smallest manager. The others are left to logs and exec. */
+  /** Half the connections that the smallest manager allows. The rest is for logs and exec. */
   static final int MAX_CALLS = 250;
 
-  /** Of all answers together. */
+  /** The size limit of all answers together. */
   private static final int MAX_BYTES = 32 << 20;
 
   private final BlockingQueue<Runnable> events = new LinkedBlockingQueue<>();
@@ -137,7 +137,7 @@ final class DataRound {
       }
     }
 
-    /** A node gives up its waiting connection when it gets a new certificate. */
+    /** Retries once: a node closes its idle connection when it gets a new certificate. */
     @Override
     public void ended() {
       open.remove(node);

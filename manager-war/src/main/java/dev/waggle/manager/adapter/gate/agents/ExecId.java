@@ -19,13 +19,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What clients call an exec on another node: its engine's id, then its task's in hexadecimal. So
- * every manager finds it, and none has to remember it.
+ * The id that clients get for an exec on another node: the engine's exec id, followed by the task
+ * id in hexadecimal. So any manager can locate the exec without keeping state.
  */
 record ExecId(String ofEngine, TaskId task) {
   private static final Pattern FORM = Pattern.compile("([0-9a-f]{64})([0-9a-f]{50})");
 
-  /** Empty for the id of an exec on this host. */
+  /** Parses the id. Returns empty for the id of an exec on this host. */
   static Optional<ExecId> parse(String text) {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
@@ -41,7 +41,7 @@ record ExecId(String ofEngine, TaskId task) {
     return ofEngine + HexFormat.of().formatHex(task.value().getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Puts such an id in the place of the engine's, in an answer that has been gathered. */
+  /** Replaces the engine's exec id by an {@link ExecId} in an aggregated response. */
   static final class Writer extends SimpleChannelInboundHandler<FullHttpResponse> {
     private final RemoteContainer target;
 
@@ -49,7 +49,7 @@ record ExecId(String ofEngine, TaskId task) {
       this.target = target;
     }
 
-    /** A client starts the exec that this names, so the node must not choose its task. */
+    /** Rebuilds the create response, so that the node cannot point the client at another task. */
     private String created(String json) {
       String id =
           new ExecId(

@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A heartbeat as a request, which the gate answers itself. A node without a stream sends one a
- * second, and the way through the server would be most of what that costs the leader. A caller that
- * is no node, or names no session, gets the server's answer.
+ * Answers heartbeat requests in the gate. A node without a heartbeat stream sends one per second,
+ * and passing through the application server would be most of their cost. Requests that come from
+ * no node, or name no session, are left to the server.
  */
 public record HeartbeatHandler(HeartbeatReceiver heartbeats) implements Handler {
   private static final DockerAnswer TAKEN = new DockerAnswer(204, "");

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 public interface HeartbeatReceiver {
 
   /**
-   * @param node whose certificate came with it
-   * @param answer told once, on any thread; never, if this manager ends
+   * Receives a heartbeat of the authenticated node. Calls {@code answer} once, on any thread, or
+   * never if this manager shuts down.
    */
   void take(NodeId node, SessionId session, Heartbeat beat, Consumer<Heard> answer);
 
   /**
-   * Takes one that gets no answer.
+   * Receives a heartbeat that needs no answer.
    *
    * @param hasNews whether it is worth waking the leader
    * @return false if this manager does not lead

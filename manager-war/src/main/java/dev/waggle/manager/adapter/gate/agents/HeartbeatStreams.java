@@ -58,7 +58,7 @@ public final class HeartbeatStreams implements Handler {
     private final Channel channel;
 
     Reader(NodeId node, SessionId session, ClientConnection agent) {
-      super(Integer.MAX_VALUE); // its own limit would skip a long line and go on
+      super(Integer.MAX_VALUE); // the decoder's limit would only skip a long line
       this.node = node;
       this.session = session;
       this.agent = agent;
@@ -83,7 +83,7 @@ public final class HeartbeatStreams implements Handler {
       if (super.decode(context, bytes) instanceof ByteBuf frame) {
         byte[] line = ByteBufUtil.getBytes(frame);
         frame.release();
-        // Pings that the network has held up say no more than the line before them.
+        // Skip queued pings (empty lines): they add nothing to the line before them.
         while (bytes.isReadable() && bytes.getByte(bytes.readerIndex()) == '\n') {
           bytes.skipBytes(1);
         }
@@ -104,13 +104,13 @@ public final class HeartbeatStreams implements Handler {
       return heartbeats.note(node, session, read.beat(), read.hasNews());
     }
 
-    /** The agent then sends its heartbeat as a request, whose answer says what is wrong. */
+    /** Resets the stream. The agent falls back to a request, whose response names the error. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
       reset();
     }
 
-    /** The agent never reads. After a plain close it would lose one more heartbeat. */
+    /** Sends a TCP reset. The agent never reads, so a normal close would lose a heartbeat. */
     private void reset() {
       if (channel.isOpen()) {
         ClientGuard.cut(channel);

@@ -30,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the order with which the leader has answered a request for logs. Touched by the
- * client connection's event loop only.
+ * Streams the logs that the leader's {@link LogOrder} names to a client. Confined to the client
+ * connection's event loop.
  */
 final class LogAnswer implements Responder, LogMerge.Output {
   private static final DockerAnswer TOO_MANY =
@@ -61,7 +61,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
     this.origin = request.origin();
     this.ordered = ordered;
     this.calls = calls;
-    // Decided here: an older leader takes a person for the manager that forwards the request.
+    // Decided here: an older leader mistakes a console user for the forwarding manager.
     boolean idsOnly = !origin.has(ConsoleRole.ADMINISTRATOR);
     byte[] order = ordered.headers().get(Headers.LOGS).getBytes(StandardCharsets.US_ASCII);
     this.merge =
@@ -91,7 +91,7 @@ final class LogAnswer implements Responder, LogMerge.Output {
     client.flush();
   }
 
-  /** Closes all its calls. */
+  /** Closes all connections to nodes. */
   @Override
   public void stop() {
     if (turns != null) {

@@ -18,13 +18,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** An agent's connection that has stopped being HTTP: silent until this manager speaks first. */
+/** A call: an agent's reverse connection, upgraded from HTTP. Idle until this manager writes. */
 final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call {
   private final Channel channel;
   private volatile @Nullable Consumer<byte[]> heard;
   private volatile boolean hungUp;
 
-  /** Whether bytes are asked for and have not come; on the caller's thread. */
+  /** Whether a read is pending. Confined to the caller's thread. */
   private boolean reading = true;
 
   private NodeCall(Channel channel) {
@@ -35,9 +35,9 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
     Channel channel = agent.channel();
     NodeCall call = new NodeCall(channel);
     agent.upgrade(call);
-    // Calls have limits of their own: readers of logs take no place from a node's session.
+    // Calls have their own limits, so log readers use up none of a node's session connections.
     ConnectionLimit.release(channel);
-    // When the other side closes, Netty reads unasked all that the kernel holds.
+    // Small, because Netty reads the whole kernel buffer when the peer closes.
     channel.config().setOption(ChannelOption.SO_RCVBUF, 64 << 10);
     KeepAlive.enable(channel);
     channel.read();
@@ -57,8 +57,8 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
   }
 
   /**
-   * Gives the connection up, with nothing but TLS in its pipeline, to a client's event loop: a back
-   * connection shares its state with the client's. One of the two is told, on that loop.
+   * Moves the connection, with only TLS in its pipeline, to a client's event loop, because both
+   * share state. Then calls either {@code moved} or {@code closed} on that loop.
    */
   void moveTo(EventLoop loop, Consumer<Channel> moved, Runnable closed) {
     Runnable arrived =
@@ -84,7 +84,7 @@ final class NodeCall extends ChannelInboundHandlerAdapter implements Calls.Call 
             }
           });
     } catch (RejectedExecutionException e) {
-      // The client's connection has ended with the gate.
+      // The gate has stopped, which closed the client's connection.
     }
   }
 

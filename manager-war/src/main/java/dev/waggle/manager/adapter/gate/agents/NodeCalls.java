@@ -17,8 +17,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * The connections that agents keep open so that this manager can call them: one for each node, and
- * those in use. Safe for use by several threads.
+ * The calls: reverse connections that agents keep open so that this manager can reach them. Holds
+ * one idle call per node, and counts the calls in use. Thread-safe.
  */
 public final class NodeCalls {
   static final int MOST_PER_NODE = 128;
@@ -34,7 +34,7 @@ public final class NodeCalls {
   private volatile Supplier<Optional<ClusterState>> state = Optional::empty;
 
   /**
-   * @param most calls at once, and clients that make them
+   * @param most the limit of concurrent calls, and of clients that read logs
    */
   public NodeCalls(int most) {
     // One page of logs needs a call to each node of its service.
@@ -51,7 +51,7 @@ public final class NodeCalls {
         new DataRound(loop -> from(loop, THIS_MANAGER), query).ask(nodes, DATA_TIMEOUT);
   }
 
-  /** Empty while this node is no manager. */
+  /** Returns the cluster state; empty while this node is not a manager. */
   Optional<ClusterState> state() {
     return state.get();
   }
@@ -63,7 +63,7 @@ public final class NodeCalls {
         : Optional.empty();
   }
 
-  /** Answers an agent's request and keeps its connection, in the place of the one before. */
+  /** Upgrades an agent's request and keeps its connection, replacing the previous one. */
   void keep(NodeId node, ClientConnection agent) {
     NodeCall call = NodeCall.takeOver(agent);
     NodeCall before;
@@ -81,12 +81,12 @@ public final class NodeCalls {
     waiting.remove(node, call);
   }
 
-  /** One for each client that reads logs. */
+  /** Returns the pool from which each client that reads logs takes a permit. */
   SharedPool readers() {
     return readers;
   }
 
-  /** For a client that lives on that thread. */
+  /** Returns the calls for one caller. Its listeners run on {@code loop}. */
   Calls from(Executor loop, Caller by) {
     return new Calls() {
       @Override
@@ -118,7 +118,7 @@ public final class NodeCalls {
         .isEmpty();
   }
 
-  /** The node's waiting connection, which counts as in use until it is closed. */
+  /** Takes the node's idle connection, which counts as in use until it is closed. */
   synchronized Optional<NodeCall> take(NodeId node, Caller by) {
     NodeCall call = hasNoRoom(node, by) ? null : waiting.remove(node);
     if (call != null) {

@@ -17,7 +17,7 @@ import java.util.Optional;
  * A task's container on another node, reached through that node's agent.
  *
  * @param exec that engine's id of the exec that the request is about
- * @param place says which container is on which node
+ * @param place names the container and its node, for error messages
  */
 record RemoteContainer(
     Reach reach,
@@ -30,9 +30,9 @@ record RemoteContainer(
     implements Target.RemoteEngine {
 
   /**
-   * What all requests to other nodes' containers share.
+   * The state that all requests to other nodes' containers share.
    *
-   * @param timeout for a node's first answer
+   * @param timeout how long to wait for a node's first response
    */
   record Reach(NodeCalls calls, BrokenExecs brokenExecs, Duration timeout) {}
 
@@ -42,8 +42,8 @@ record RemoteContainer(
   }
 
   /**
-   * A worker has fewer rights than the client. By a redirect it would borrow them, and by an
-   * unexpected upgrade it would get the client's next requests.
+   * Rejects redirects and unexpected upgrades, because a worker has fewer rights than the client. A
+   * redirect would use the client's rights; an upgrade would capture its next requests.
    */
   @Override
   public boolean mayAnswer(HttpRequest request, int status) {

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterVolumes {
   private static final String SINCE = "1.42";
 
-  /** Also the time in which a follower learns of the swarm's first volume. */
+  /** How long to wait for the leader. Enough for a follower to replicate a new volume. */
   private static final Duration PATIENCE = Duration.ofMillis(250);
 
   private ClusterVolumes() {}
@@ -93,7 +93,7 @@ public final class ClusterVolumes {
         });
   }
 
-  /** The host's volumes work without a leader, and with one of an older version. */
+  /** Asks the engine first, so that local volumes work without a leader or with an older one. */
   private static CompletableFuture<NextHop> unlessOnHost(
       ApiRequest request, Function<DockerAnswer, NextHop> then) {
     if (!seesThem(request) || request.name().isEmpty()) {
@@ -116,7 +116,7 @@ public final class ClusterVolumes {
                                     : new NextHop.Unchanged()));
   }
 
-  /** A manager that knows of no cluster volume does not wait for a mute leader. */
+  /** Reads from the leader, but stops waiting if the local replica has no cluster volume. */
   private static CompletableFuture<DockerAnswer> read(Upstreams upstreams, String target) {
     CompletableFuture<DockerAnswer> answer = upstreams.read(target);
     return answer.applyToEither(

@@ -16,9 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The networks of a new container, for an engine below API 1.44. It takes one at creation, and that
- * one's MAC address as a field of the container. The others are connected before the client knows
- * of the container.
+ * Connects a new container to its networks on an engine below API 1.44. Such an engine accepts one
+ * network at creation, with the MAC address as a field of the container. The other networks are
+ * connected before the client gets its response.
  */
 final class ContainerEndpoints {
   private static final String MAC = "MacAddress";
@@ -30,7 +30,7 @@ final class ContainerEndpoints {
   private final Map<String, @Nullable Object> firstSettings;
 
   /**
-   * @param container a request of which {@link #areNew} holds
+   * @param container a create request for which {@link #areNew} is true
    */
   ContainerEndpoints(Map<String, @Nullable Object> container, Upstreams upstreams) {
     this.container = container;
@@ -41,7 +41,7 @@ final class ContainerEndpoints {
     firstSettings = JsonTree.object(others.remove(first));
   }
 
-  /** Whether the request has what such an engine would refuse or ignore. */
+  /** Whether the request has several networks or an endpoint MAC, which need API 1.44. */
   static boolean areNew(Map<String, @Nullable Object> container) {
     Map<String, @Nullable Object> all = endpoints(container);
     return all.size() > 1 || all.values().stream().anyMatch(ContainerEndpoints::hasMac);
@@ -51,9 +51,7 @@ final class ContainerEndpoints {
     return JsonTree.object(JsonTree.at(container, "NetworkingConfig", "EndpointsConfig"));
   }
 
-  /**
-   * One from an inspected endpoint was derived from an IP address, which another container may get.
-   */
+  /** Ignores the MAC of an inspected endpoint: it derives from an IP that may be reused. */
   private static boolean hasMac(@Nullable Object endpoint) {
     return !JsonTree.text(endpoint, MAC).isEmpty()
         && JsonTree.text(endpoint, "EndpointID").isEmpty();
@@ -68,7 +66,7 @@ final class ContainerEndpoints {
     return EngineJson.api().toJsonBytes(older);
   }
 
-  /** Gives the client's answer. If a network refuses the container, it is removed again. */
+  /** Connects the other networks and returns the response. On failure, removes the container. */
   CompletableFuture<DockerAnswer> connectOthers(DockerAnswer made) {
     CompletableFuture<DockerAnswer> last = completedFuture(made);
     for (String network : others.keySet()) {
@@ -101,7 +99,7 @@ final class ContainerEndpoints {
         .thenApply(removed -> why.status() == 404 ? new DockerAnswer(400, why.body()) : why);
   }
 
-  /** No refusal: tools that recreate a container send all addresses that the old one had. */
+  /** Only warns: tools that recreate a container send all MAC addresses of the old one. */
   private static DockerAnswer warned(DockerAnswer made, String network) {
     Map<String, @Nullable Object> answer = JsonTree.parse(made);
     List<Object> warnings = new ArrayList<>(JsonTree.list(answer.get("Warnings")));

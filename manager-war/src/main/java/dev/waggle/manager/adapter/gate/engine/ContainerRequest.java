@@ -17,27 +17,27 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to make a container that asks for the engine's socket, with this node's in its place,
- * see {@link SocketPlan}; or for the volumes of a task, see {@link TaskVolumes}.
+ * A rewritten request to create a container. The engine's socket is replaced by this node's ({@link
+ * SocketPlan}), and a task's volumes are listed explicitly ({@link TaskVolumes}).
  *
- * @param asked the request's body as it came
- * @param body the new one
- * @param links where the container is to have links, once it is made
+ * @param asked the original body
+ * @param body the rewritten body
+ * @param links the paths at which the new container needs symlinks to the socket
  */
 record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
-  /** Where nearly all tools have it. Tasks of 0.2 have links, but no label that names them. */
+  /** The usual path of the socket. Tasks of 0.2 have symlinks, but no label that lists them. */
   private static final String USUAL_LINK = "/var/run/docker.sock";
 
   /**
-   * Empty for one that has nothing to do with the socket or a task: the engine gets it as it is.
+   * Rewrites the request. Returns empty if it involves neither the socket nor a task.
    *
-   * @param donors by their entries in its {@code VolumesFrom}, as the engine shows them
+   * @param donors the inspected containers, by their entries in {@code VolumesFrom}
    */
   static Optional<ContainerRequest> of(byte[] json, SharedSocket socket, Map<String, ?> donors) {
     try {
       return changed(json, socket, donors);
     } catch (InvalidPathException e) {
-      return Optional.empty(); // the engine says what is wrong with it
+      return Optional.empty(); // the engine reports the invalid path
     }
   }
 
@@ -49,7 +49,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     boolean spelledOut = TaskVolumes.spellOut(host, donors, own);
     List<Bind> mounts = mountsOf(host);
     object(container.get("Volumes")).keySet().forEach(target -> mounts.add(new Bind("", target)));
-    // Some tools recreate a container from what the engine tells of the old one.
+    // Some tools recreate a container from the inspect output of the old one.
     askAgain(links(text(container, "Labels", SharedSocket.LABEL), socket, mounts), socket, mounts);
     donors.values().forEach(donor -> inherit(donor, socket, mounts));
 
@@ -71,7 +71,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
         new ContainerRequest(json, EngineJson.api().toJsonBytes(container), plan.links()));
   }
 
-  /** In all forms that a request can have them. */
+  /** Collects the mounts from {@code Mounts}, {@code Binds} and {@code Tmpfs}. */
   private static List<Bind> mountsOf(Map<String, ?> host) {
     List<Bind> mounts = new ArrayList<>();
     for (Object mount : list(host.get("Mounts"))) {
@@ -85,7 +85,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     return mounts;
   }
 
-  /** The engine hands on a container's mounts, but not its links. */
+  /** Adds a {@code VolumesFrom} container's symlinks: the engine passes on only its mounts. */
   private static void inherit(@Nullable Object donor, SharedSocket socket, List<Bind> mounts) {
     List<Bind> inherited = new ArrayList<>();
     for (Object mount : list(JsonTree.at(donor, "Mounts"))) {
@@ -98,7 +98,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     askAgain(links(label.isEmpty() ? USUAL_LINK : label, socket, inherited), socket, mounts);
   }
 
-  /** The label counts only beside the socket's directory: an image can bring labels and volumes. */
+  /** Trusts the label only if the socket's directory is mounted: an image can set labels. */
   private static List<String> links(String label, SharedSocket socket, List<Bind> mounts) {
     boolean hasSocket =
         mounts.stream()
@@ -129,7 +129,7 @@ record ContainerRequest(byte[] asked, byte[] body, List<String> links) {
     host.put("Mounts", mounts);
   }
 
-  /** Of {@code source:target:options}. */
+  /** Returns one part of {@code source:target:options}. */
   private static String part(@Nullable Object bind, int index) {
     String[] parts = String.valueOf(bind).split(":", -1);
     return index < parts.length ? parts[index] : "";

@@ -15,14 +15,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code GET /system/df} of an older engine, which only lists, in the client's version. */
+/** Translates an older engine's {@code GET /system/df}, which has no totals, for the client. */
 public record DiskUsage(ApiRequest request) {
   /** Since this version a client can ask for some types only. */
   private static final String TYPES = "1.42";
 
-  /**
-   * Since this version the server adds up. A client that asks for items there gets no plain lists.
-   */
+  /** Since this version the response has totals, and a verbose one has no plain lists. */
   private static final String SUMS = "1.52";
 
   private static final Set<String> LIVE = Set.of("running", "paused", "restarting");
@@ -59,7 +57,7 @@ public record DiskUsage(ApiRequest request) {
       };
     }
 
-    /** The bytes that it shares with no other. An engine says -1 of what it does not know. */
+    /** Returns the bytes that the item shares with no other. The engine reports unknown as -1. */
     long ownBytes(Object item) {
       return Math.max(
           0,

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What the refusals of options that the host's engine does not know have in common. */
+/** Shared code of the handlers that refuse options which the host's engine does not know. */
 final class NewerOptions {
-  /** What clients send for an option that the user did not give. */
+  /** The values that clients send for an option that the user did not set. */
   private static final Set<Object> UNSET = Set.of("", "0", 0, false, List.of(), Map.of());
 
   private NewerOptions() {}

@@ -15,17 +15,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The links to the node's socket in a new container, made before the client knows of it. */
+/** Creates a container with symlinks to the node's socket, before the client gets its id. */
 record SocketLinks(Upstreams upstreams, SharedSocket socket) {
-  /** Further ones are left to the engine. */
+  /** The most {@code VolumesFrom} entries to inspect. The rest go to the engine unchanged. */
   private static final int MOST_DONORS = 32;
 
   /** An id or a name, as the engine allows them, and perhaps a mode. */
   private static final Pattern DONOR = Pattern.compile("/?([a-zA-Z0-9][\\w.-]*)(:.*)?");
 
   /**
-   * The containers of a request's {@code VolumesFrom}, as the engine shows them. For one that it
-   * does not show, it refuses the request.
+   * Inspects the containers in the request's {@code VolumesFrom}, called donors. If one is missing,
+   * the engine will refuse the request itself.
    */
   CompletableFuture<Map<String, Object>> donors(Map<String, @Nullable Object> request) {
     CompletableFuture<Map<String, Object>> shown = completedFuture(new LinkedHashMap<>());
@@ -50,9 +50,9 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
   }
 
   /**
-   * Creates the container with its links, and gives the client's answer.
+   * Creates the container with its symlinks, and returns the response for the client.
    *
-   * @param target of the client's request, with the name that it gives the container
+   * @param target the URI of the client's request, which holds the container's name
    */
   CompletableFuture<DockerAnswer> create(String target, ContainerRequest container) {
     return upstreams
@@ -61,7 +61,7 @@ record SocketLinks(Upstreams upstreams, SharedSocket socket) {
             created ->
                 switch (created.status()) {
                   case 201 -> link(container.links(), created);
-                  // The engine cannot see the node's directory, or repeats the client's error.
+                  // The engine may not see the node's directory: try the original request.
                   case 400 -> upstreams.engine(HttpMethod.POST, target, container.asked());
                   default -> completedFuture(created);
                 });

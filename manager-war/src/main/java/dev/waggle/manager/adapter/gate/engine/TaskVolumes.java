@@ -26,10 +26,10 @@ final class TaskVolumes {
   private TaskVolumes() {}
 
   /**
-   * Changes the request's {@code HostConfig}; whether there was anything to change.
+   * Replaces tasks in {@code VolumesFrom} by explicit mounts. Returns whether it replaced any.
    *
-   * @param donors by their entries in {@code VolumesFrom}, as the engine shows them
-   * @param own where the request has mounts itself, which win over those that are handed on
+   * @param donors the inspected containers, by their entries in {@code VolumesFrom}
+   * @param own the targets of the request's own mounts, which override inherited ones
    */
   static boolean spellOut(
       Map<String, @Nullable Object> host, Map<String, ?> donors, Collection<String> own) {
@@ -40,7 +40,7 @@ final class TaskVolumes {
       Object donor = donors.get(String.valueOf(entry));
       List<?> mounts = list(at(donor, "Mounts"));
       String mode = String.valueOf(entry).replaceFirst("^[^:]*:?", "");
-      // Of two donors the later one wins.
+      // If two containers mount the same target, the later one wins.
       mounts.forEach(mount -> named.remove(text(mount, "Destination")));
       if (!List.of("", "ro", "rw").contains(mode)
           || mounts.stream().noneMatch(mount -> isPrivate(mount, donor))) {
@@ -64,7 +64,7 @@ final class TaskVolumes {
     return true;
   }
 
-  /** The agent keeps such files in a directory of the task's id. */
+  /** Whether the mount is a task's private file, kept in a directory named by the task's id. */
   private static boolean isPrivate(@Nullable Object mount, @Nullable Object donor) {
     String task = text(donor, "Config", "Labels", TASK);
     String source = text(mount, "Source");
@@ -74,7 +74,7 @@ final class TaskVolumes {
         && source.substring(directory.length()).matches("[0-9]+|hosts|resolv\\.conf");
   }
 
-  /** The mount as the task asked for it; a volume by the name that it has got. */
+  /** Returns the mount as the task requested it, but with a volume's actual name. */
   private static Object request(@Nullable Object mount, @Nullable Object donor, boolean readOnly) {
     String target = text(mount, "Destination");
     Optional<?> asked =

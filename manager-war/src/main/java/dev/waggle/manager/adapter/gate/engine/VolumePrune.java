@@ -100,9 +100,7 @@ public final class VolumePrune {
                 NextHop.json(Map.of("VolumesDeleted", deleted, "SpaceReclaimed", reclaimedBytes)));
   }
 
-  /**
-   * Of volumes, unlike networks, any one of these labels spares; a filter without any spares all.
-   */
+  /** Spares a volume that has any of the labels; a network needs all. No label spares all. */
   private static Predicate<Map<String, String>> sparingEach(Map<String, List<String>> filters) {
     return filters.getOrDefault(PruneFilter.SPARED, List.of()).stream()
         .map(label -> taking(Map.of(PruneFilter.SPARED, List.of(label))))
@@ -138,7 +136,7 @@ public final class VolumePrune {
     return last;
   }
 
-  /** The engine measures all that it has, which may take minutes: then the sizes stay unknown. */
+  /** Fetches the volumes' sizes. If the engine takes too long, they stay unknown. */
   private CompletableFuture<?> measure() {
     return upstreams
         .engine(HttpMethod.GET, "/system/df")

@@ -31,11 +31,11 @@ final class EngineEvents implements BackHandler.Receiver {
   private static final int LONGEST_LINE = 4 << 20;
   private static final Pattern TIME = Pattern.compile("\"timeNano\":(\\d{1,10})(\\d{9})");
 
-  /** Who merges them. */
+  /** Receives the engine's events. */
   interface Reader {
     void engineAnswers();
 
-    /** Gives the write that the next read waits for. */
+    /** Writes an event. The next read from the engine waits for the returned future. */
     ChannelFuture engineEvent(String line, Instant time);
 
     void engineEnded();
@@ -45,7 +45,7 @@ final class EngineEvents implements BackHandler.Receiver {
   private final NetworkEvents networks;
   private final Reader reader;
 
-  /** The handing on of the last line, which may wait for a lookup of its network. */
+  /** Completes when the last line is delivered, which may wait for a network lookup. */
   private CompletableFuture<?> handedOn = completedFuture(true);
 
   private @Nullable ChannelFuture lastWrite;
@@ -60,7 +60,7 @@ final class EngineEvents implements BackHandler.Receiver {
     this.reader = reader;
   }
 
-  /** Asks with the client's own parameters. */
+  /** Opens the engine's event stream with the client's parameters. */
   void open() {
     ApiRequest request = out.request();
     request

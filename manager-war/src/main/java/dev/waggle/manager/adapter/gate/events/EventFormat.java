@@ -43,7 +43,7 @@ record EventFormat(String contentType) {
     return framed(EngineJson.api().toJson(json));
   }
 
-  /** With all its fields: programs that take the newest version still read the old ones. */
+  /** Keeps all fields of the event: clients of the newest API still read deprecated ones. */
   String ofEngine(String line) {
     return framed(line);
   }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The newest swarm events of this node, numbered in the order of the log. All clients read the same
- * ring, each at its own number, so a client that does not read holds nothing. Thread-safe.
+ * A ring buffer of this node's newest swarm events, numbered in log order. Each client reads at its
+ * own position, so a stalled client holds no memory. Thread-safe.
  */
 public final class EventJournal {
   static final int KEPT = 4_096;
@@ -21,7 +21,7 @@ public final class EventJournal {
   /**
    * An event in the ring.
    *
-   * @param news false if the log only repeated it, at a start or for a new manager
+   * @param news false if the log only replayed it, after a restart or on a new manager
    */
   record Noted(SwarmEvent event, boolean news) {}
 
@@ -37,7 +37,7 @@ public final class EventJournal {
     this.clock = clock;
   }
 
-  /** A log of that swarm is about to open. It may repeat entries that are noted already. */
+  /** Called before a swarm's log opens. The log may replay entries that are recorded already. */
   public synchronized void opening(String swarmId) {
     if (!swarm.equals(swarmId)) {
       swarm = swarmId;
@@ -46,15 +46,15 @@ public final class EventJournal {
     }
   }
 
-  /** This node is no manager any more: what it misses from now on will never be news. */
+  /** Called on demotion. Events that this node misses from now on are never sent as live. */
   public synchronized void retired() {
     followed = Optional.empty();
   }
 
   /**
-   * Notes an entry, on the log's thread; waits for no client.
+   * Records an entry's events, on the log's thread. Never waits for a client.
    *
-   * @param caughtUp whether the log has gone past what happened before it opened
+   * @param caughtUp whether the log has finished replaying old entries
    */
   public synchronized void applied(Applied entry, boolean caughtUp) {
     if (entry.state().appliedIndex() > through) {
@@ -62,7 +62,7 @@ public final class EventJournal {
     }
   }
 
-  /** The same for a snapshot, of which clients get the difference. */
+  /** Like {@link #applied}, for a snapshot: records its difference to the previous state. */
   public synchronized void restored(ClusterState state, boolean caughtUp) {
     if (state.appliedIndex() > through) {
       note(
@@ -91,12 +91,12 @@ public final class EventJournal {
     return end;
   }
 
-  /** The event of a number below {@link #end}; empty if a newer one has taken its place. */
+  /** Returns the event with a number below {@link #end}; empty if it was overwritten. */
   synchronized Optional<Noted> at(long number) {
     return number < end - KEPT ? Optional.empty() : Optional.of(ring[(int) (number % KEPT)]);
   }
 
-  /** The reader runs on the log's thread after new events, and must only hand over. */
+  /** Registers a callback for new events. It runs on the log's thread and must not block. */
   void watch(Runnable reader) {
     readers.add(reader);
   }

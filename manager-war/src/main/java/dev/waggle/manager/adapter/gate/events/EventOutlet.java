@@ -15,7 +15,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
 
-/** The client's end of a stream of events. Used on its event loop, but for {@link #later}. */
+/** The client's end of an event stream. Confined to its event loop, except {@link #later}. */
 record EventOutlet(ClientConnection client, ApiRequest request) {
 
   void begin(String contentType) {
@@ -32,7 +32,7 @@ record EventOutlet(ClientConnection client, ApiRequest request) {
     client.flush();
   }
 
-  /** Writes it as a chunk of its own: some clients take each chunk for one event. */
+  /** Writes the line as its own chunk: some clients treat each chunk as one event. */
   ChannelFuture line(String text) {
     return client.write(Unpooled.wrappedBuffer((text + "\n").getBytes(StandardCharsets.UTF_8)));
   }
@@ -41,13 +41,13 @@ record EventOutlet(ClientConnection client, ApiRequest request) {
     client.answer(LastHttpContent.EMPTY_LAST_CONTENT);
   }
 
-  /** Refuses the request or, once the answer has begun, closes the connection without its end. */
+  /** Sends an error, or aborts the connection if the response has begun. */
   void fail(int status, String message) {
     client.flush();
     client.finishWith(DockerAnswer.error(status, message));
   }
 
-  /** Hands over to the event loop, from any thread. */
+  /** Runs the action on the event loop. May be called from any thread. */
   void later(Runnable action) {
     try {
       client.loop().execute(action);

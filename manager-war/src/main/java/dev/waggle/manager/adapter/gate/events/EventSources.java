@@ -4,9 +4,9 @@ import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.core.reading.history.HistoryTail;
 
 /**
- * What the two streams of events read.
+ * The sources of Docker's event stream and of the history stream.
  *
- * @param places one for each client that follows the history
+ * @param places limits the clients that follow the history
  */
 public record EventSources(EventJournal journal, HistoryTail history, SharedPool places) {
   static final int PLACES = 100;

@@ -136,7 +136,7 @@ public final class HistoryEvents implements Responder {
     leavePlace();
   }
 
-  /** Not while a read waits: clients that come and go would pile reads up. */
+  /** Releases the permit, but not during a read: reconnecting clients would pile up reads. */
   private void leavePlace() {
     if (placed && !reading) {
       placed = false;

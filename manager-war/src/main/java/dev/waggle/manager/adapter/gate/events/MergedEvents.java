@@ -20,8 +20,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code GET /events} for one client: the journal's events and the engine's. If one of the two
- * cannot go on without a hole, the stream ends. Used on the client's event loop only.
+ * {@code GET /events} for one client: the journal's events and the engine's. The stream ends if
+ * either source would have a gap. Used on the client's event loop only.
  */
 public final class MergedEvents implements Responder, EngineEvents.Reader {
   /** Less than the journal keeps, so that a replay is not overtaken at once. */
@@ -109,7 +109,7 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
     return out.line(format.ofEngine(line));
   }
 
-  /** It has reached {@code until}, or it shuts down. */
+  /** Called when the engine has reached {@code until}, or shuts down. */
   @Override
   public void engineEnded() {
     finish();
@@ -170,7 +170,7 @@ public final class MergedEvents implements Responder, EngineEvents.Reader {
     next++;
   }
 
-  /** No clock decides on news: the leader's may differ from the client's. */
+  /** Live events skip the time filter: the leader's clock may differ from the client's. */
   private boolean isWanted(EventJournal.Noted atNext) {
     SwarmEvent event = atNext.event();
     boolean live = next >= firstLive && atNext.news() && !onlyPast;

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The engine's events of stand-ins as Docker reports them, with the swarm's id, name and driver.
- * The gate applies the filters that depend on these, and the engine all others.
+ * Rewrites the events of stand-ins (the engine's networks behind swarm networks) to show the
+ * swarm's id, name and driver. The gate applies the filters on these; the engine all others.
  */
 final class NetworkEvents {
   private static final String NETWORK = "network";
@@ -46,7 +46,7 @@ final class NetworkEvents {
     }
   }
 
-  /** The target of the request to the engine. */
+  /** Caches the engine's network ids, and returns the URI of the request to the engine. */
   String begin() {
     known.lookup(request.upstreams()).learn();
     return ofGate.isEmpty()
@@ -54,7 +54,7 @@ final class NetworkEvents {
         : request.targetWith("filters", EngineJson.api().toJson(ofEngine));
   }
 
-  /** What the client gets for a line of the engine; empty if its filters exclude it. */
+  /** Returns an engine event as the client sees it; empty if the client's filters exclude it. */
   CompletableFuture<Optional<String>> shown(String line) {
     boolean labelled = line.contains(AddedDns.LABEL);
     if (ofGate.isEmpty() && !labelled && !line.contains("\"Type\":\"network\"")) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * event loop writes it. At most one event is on its way.
  */
 final class ViewStream implements Responder {
-  /** In periods: 1 s and 30 s at two rounds a second. */
+  /** Counted in periods. By default the heartbeat is 1 s, and the stall timeout 30 s. */
   private static final int HEARTBEAT = 2;
 
   private static final int STALL = 60;
@@ -40,7 +40,7 @@ final class ViewStream implements Responder {
       return new Event("event: all\ndata: " + EngineJson.api().toJson(answer) + "\n\n");
     }
 
-    /** The index comes first, and moves with every entry of the log: it is no news by itself. */
+    /** Compares all but the first field, the log index, which changes with every entry. */
     boolean showsTheSameAs(Event other) {
       return Arrays.equals(
           bytes, content, bytes.length, other.bytes, other.content, other.bytes.length);
@@ -103,11 +103,11 @@ final class ViewStream implements Responder {
     return sent == null;
   }
 
-  /** Whether the client has taken the last event. One that stalls for long loses its place. */
+  /** Whether the last event has been written. Disconnects a client that stalls for too long. */
   boolean takesMore() {
     servedNanos = System.nanoTime();
     if (writing) {
-      // It would keep an old state in memory.
+      // Do not keep an old state in memory for a slow client.
       seen = null;
       if (hasStalledSince(wroteNanos)) {
         all.remove(this);
@@ -130,7 +130,7 @@ final class ViewStream implements Responder {
     }
   }
 
-  /** On the event loop, so that a slow round does not look like an outage. A stuck one does. */
+  /** Sends a heartbeat from the event loop, so it goes on in a slow round, not a stuck one. */
   private void beat() {
     if (!beating && !hasStalledSince(servedNanos)) {
       beating = true;
@@ -141,7 +141,7 @@ final class ViewStream implements Responder {
     }
   }
 
-  /** An error of HTTP before the first event; after it, a last event. */
+  /** Ends the stream with an HTTP error or, after the first event, with an error event. */
   void fail(int status, String message) {
     all.remove(this);
     onLoop(

@@ -29,12 +29,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * All streams of views. One thread computes them in rounds, each round from one state, and a query
- * that several streams share once. So no event loop computes, and a reader that is slow gets the
- * newest answer when it reads again, and none of those in between.
+ * Serves all view streams. One thread, not an event loop, computes the views in rounds. Each round
+ * uses one state, and computes each distinct query once. A slow reader skips intermediate answers
+ * and gets the newest one.
  */
 public final class ViewStreams implements Handler, AutoCloseable {
-  /** Twice a second. */
   public static final Duration PERIOD = Duration.ofMillis(500);
 
   static final int PLACES = 100;
@@ -57,11 +56,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
   /** Confined to the thread. */
   private boolean scheduled;
 
-  /**
-   * Begins no thread before the first stream.
-   *
-   * @param between two rounds
-   */
+  /** Sets the source and the time between rounds. No thread starts before the first stream. */
   public void follow(ViewSource views, Duration between) {
     source = views;
     period = between;
@@ -85,14 +80,14 @@ public final class ViewStreams implements Handler, AutoCloseable {
         client -> new ViewStream(this, query, new EventOutlet(client, request), period));
   }
 
-  /** False if there is no place for it. */
+  /** Adds the stream. Returns false if too many are open. */
   boolean add(ViewStream stream) {
     if (!places.enter(stream.origin())) {
       return false;
     }
     used = true;
     streams.add(stream);
-    // One task for all newcomers: clients that come and go must not pile tasks up.
+    // One task serves all new streams, so that reconnecting clients do not pile up tasks.
     if (greeting.compareAndSet(false, true)) {
       thread.execute(this::greet);
     }
@@ -177,7 +172,7 @@ public final class ViewStreams implements Handler, AutoCloseable {
 
   @Override
   public void close() {
-    // To shut it down would start its thread first.
+    // Shutting down an unused executor would start its thread.
     if (used) {
       thread.shutdownGracefully(0, 2, TimeUnit.SECONDS);
     }

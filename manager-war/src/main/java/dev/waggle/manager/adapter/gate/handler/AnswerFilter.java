@@ -6,9 +6,9 @@ import java.util.concurrent.CompletableFuture;
 @FunctionalInterface
 public interface AnswerFilter {
   /**
-   * What the client gets for the next bytes. Called again only after the result is complete.
+   * Rewrites the next bytes. Not called again until the result completes.
    *
-   * @param last whether the body ends with them
+   * @param last whether these bytes end the body
    */
   CompletableFuture<byte[]> apply(byte[] bytes, boolean last);
 }

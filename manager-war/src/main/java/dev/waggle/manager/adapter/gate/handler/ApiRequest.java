@@ -20,10 +20,10 @@ import java.util.Map;
  * A request as a {@link Handler} sees it.
  *
  * @param head as the client sent it
- * @param target path and query, as the handlers before have left them
+ * @param target path and query, as earlier handlers have rewritten them
  * @param name what the {@code *} in the row's path stands for; empty if it has none
  * @param body empty unless the handler {@linkplain Handler#needsBody needs it}
- * @param dialect of the host's engine
+ * @param dialect the API versions of the host's engine
  */
 public record ApiRequest(
     HttpRequest head,
@@ -48,7 +48,7 @@ public record ApiRequest(
     return new ApiRequest(head, caller, route, newTarget, name, newBody, dialect, upstreams);
   }
 
-  /** Who asks: the caller, or the one for whom it forwards the request. */
+  /** Returns the original caller of a forwarded request, else the direct caller. */
   public Caller origin() {
     return caller.onBehalfOf(head.headers().get(Headers.FORWARDED_FOR));
   }
@@ -58,17 +58,17 @@ public record ApiRequest(
     return GateHeaders.isForwarded(head, caller);
   }
 
-  /** What precedes the path, such as {@code /v1.41}; empty if the client names no version. */
+  /** Returns the path's version prefix, such as {@code /v1.41}; "" if there is none. */
   public String version() {
     return ApiVersion.split(target).map(asked -> "/v" + asked.version().text()).orElse("");
   }
 
-  /** Whether the client counts on a change of that version, which the engine does not have. */
+  /** Whether the client's API version is at least {@code change}, but the engine's is older. */
   public boolean lacks(String change) {
     return dialect.lacks(target, change);
   }
 
-  /** Whether the client names a version, and an older one than this. */
+  /** Whether the client names an API version that is older than the given one. */
   public boolean isBelow(String version) {
     return ApiVersion.split(target).filter(asked -> asked.version().isBelow(version)).isPresent();
   }
@@ -84,7 +84,7 @@ public record ApiRequest(
         .toList();
   }
 
-  /** Its first value, or the empty text. */
+  /** Returns the parameter's first value, or "". */
   public String value(String parameter) {
     return parameters().getOrDefault(parameter, List.of("")).get(0);
   }
@@ -98,7 +98,7 @@ public record ApiRequest(
     return FilterJson.parse(value("filters")).orElseThrow(() -> new Refusal(400, "invalid filter"));
   }
 
-  /** The target with this as the parameter's only value. */
+  /** Returns the target with the parameter set to this single value. */
   public String targetWith(String parameter, String value) {
     Map<String, List<String>> parameters = new LinkedHashMap<>(parameters());
     parameters.put(parameter, List.of(value));

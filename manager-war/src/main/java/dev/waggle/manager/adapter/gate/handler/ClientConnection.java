@@ -32,15 +32,15 @@ public interface ClientConnection {
   /** Whether the head of the answer has been written. */
   boolean hasAnswerStarted();
 
-  /** Gives this answer instead or, if another has started, closes the connection. */
+  /** Sends this answer, or closes the connection if another answer has started. */
   void finishWith(DockerAnswer answer);
 
   /** Answers 101 and gives the connection to this handler; it is HTTP no longer. */
   void upgrade(ChannelHandler handler);
 
-  /** Whether a further request would count as its node's: key or root may have been replaced. */
+  /** Whether the caller is still a trusted node: its key or root CA may have been replaced. */
   boolean isStillNode();
 
-  /** Closes it, so that the client sees an incomplete answer. */
+  /** Closes the connection, so that the client sees an incomplete answer. */
   void close();
 }

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What the gate does with a request beyond forwarding it: answer it, rewrite it, or send it
- * elsewhere. One instance serves all requests of its row. It runs on the request's event loop and
- * must not block.
+ * Answers, rewrites or redirects a request that the gate would otherwise just forward. One instance
+ * serves all requests of its row in the {@link HandlerTable}. It runs on the request's event loop
+ * and must not block.
  */
 @FunctionalInterface
 public interface Handler {
@@ -29,8 +29,8 @@ public interface Handler {
   }
 
   /**
-   * What replaces a manager's answer: a {@link NextHop.Answered} or a {@link NextHop.TakenOver}.
-   * Empty if the client gets the answer as it is.
+   * Returns the replacement for a manager's answer: a {@link NextHop.Answered} or a {@link
+   * NextHop.TakenOver}. Empty if the client gets the answer unchanged.
    */
   default Optional<CompletableFuture<NextHop>> replaceAnswer(
       ApiRequest request, HttpResponse answer) {
@@ -38,8 +38,8 @@ public interface Handler {
   }
 
   /**
-   * What rewrites an answer with the status 200, whether it is that of an engine on any node or
-   * that of another handler. Empty if the client gets the answer as it is.
+   * Returns a filter for an answer with status 200, from any node's engine or from another handler.
+   * Empty if the client gets the answer unchanged.
    */
   default Optional<AnswerFilter> filterAnswer(ApiRequest request) {
     return Optional.empty();

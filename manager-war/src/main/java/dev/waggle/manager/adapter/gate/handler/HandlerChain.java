@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** The handlers of one request. Used on its event loop only. */
 public final class HandlerChain {
 
-  /** What the chain needs of the request's connection. As an executor it is its event loop. */
+  /** The chain's view of the client's connection. It executes on the connection's event loop. */
   public interface Client extends Executor {
     /** Never completes if the body is refused or the client leaves. */
     CompletableFuture<byte[]> wholeBody();
@@ -39,7 +39,7 @@ public final class HandlerChain {
     return from(0, client).thenCompose(this::filtered).exceptionally(NextHop::failed);
   }
 
-  /** As {@link Handler#filterAnswer}, by the first handler that does. */
+  /** Returns the first non-empty result of {@link Handler#filterAnswer}. */
   public Optional<AnswerFilter> filterAnswer() {
     return steps.stream()
         .flatMap(step -> step.handler().filterAnswer(original.named(step.name())).stream())
@@ -94,7 +94,7 @@ public final class HandlerChain {
         : handler.handle(request);
   }
 
-  /** As {@link Handler#replaceAnswer}, by the first handler that does. Never fails. */
+  /** Returns the first non-empty result of {@link Handler#replaceAnswer}. Never fails. */
   public Optional<CompletableFuture<NextHop>> replaceAnswer(HttpResponse answer) {
     for (Step step : steps) {
       Optional<CompletableFuture<NextHop>> replaced =

@@ -8,10 +8,7 @@ import java.util.List;
 /** Rows of a path and a {@link Handler}. All rows that match a request run, in their order. */
 public record HandlerTable(List<Row> rows) {
 
-  /**
-   * A row matches only requests that {@code Routes} has sent its way, so it opens nothing to a
-   * caller that the table of routes does not.
-   */
+  /** A handler and its path. It grants no access: {@code Routes} must allow the request. */
   public record Row(boolean atEngine, PathPattern pattern, Handler handler) {
     /** For requests whose route is the host's engine. */
     public static Row engine(String pattern, Handler handler) {
@@ -28,16 +25,14 @@ public record HandlerTable(List<Row> rows) {
     rows = List.copyOf(rows);
   }
 
-  /**
-   * @param request one that {@code Routes} has not refused
-   */
+  /** Returns the handlers for a request that {@code Routes} has allowed. */
   public HandlerChain match(ApiRequest request) {
     String method = request.head().method().name();
     List<String> segments = RequestPath.ofRouted(request.target()).segments();
     String path = "/" + String.join("/", segments);
     boolean atEngine = request.route() instanceof Route.AtEngine;
     if (!atEngine && segments.stream().anyMatch(segment -> segment.contains("/"))) {
-      // An encoded slash: Routes has judged another path than a row would match.
+      // With an encoded slash, a row would match another path than Routes has authorized.
       return new HandlerChain(request, List.of());
     }
     List<HandlerChain.Step> steps = new ArrayList<>();

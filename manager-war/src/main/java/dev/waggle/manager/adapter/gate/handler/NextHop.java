@@ -11,22 +11,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** What becomes of a request after a {@link Handler}. */
+/** A {@link Handler}'s decision on a request. */
 public sealed interface NextHop {
 
-  /** It goes on to the next row that matches, and then where its route leads. */
+  /** Passes the request to the next matching handler, and finally to its route. */
   record Unchanged() implements NextHop {}
 
-  /** The same with this target and body; only from a handler that needs the body. */
+  /** Like {@link Unchanged}, with a new target and body. The handler must have read the body. */
   record Rewritten(String target, byte[] body) implements NextHop {}
 
-  /** The gate answers it. */
+  /** Answers the request in the gate. */
   record Answered(DockerAnswer answer) implements NextHop {}
 
-  /** The leader gets it, with this target. */
+  /** Sends the request to the leader, with this target. */
   record ToLeader(String target) implements NextHop {}
 
-  /** The engine of another node gets it. */
+  /** Sends the request to the engine of another node. */
   record ToNode(Target.RemoteEngine target) implements NextHop {}
 
   /** The handler writes to the client's connection itself. */

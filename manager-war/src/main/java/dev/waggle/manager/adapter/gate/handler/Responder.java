@@ -5,6 +5,6 @@ package dev.waggle.manager.adapter.gate.handler;
 public interface Responder {
   void start();
 
-  /** The answer is complete or the client has left. May be called twice. */
+  /** Called when the answer is complete or the client has disconnected, possibly twice. */
   default void stop() {}
 }

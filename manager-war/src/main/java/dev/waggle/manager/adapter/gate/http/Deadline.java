@@ -5,11 +5,11 @@ import io.netty.util.concurrent.Future;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The time when a connection is closed if it has not ended before. */
+/** Closes a connection after a timeout. */
 public final class Deadline {
   private Deadline() {}
 
-  /** A connection that ends before is forgotten at once: its timer would keep all it holds. */
+  /** Cancels the timer if the connection closes earlier, so that its memory is freed. */
   public static void closes(Channel channel, Duration after) {
     Future<?> timer =
         channel

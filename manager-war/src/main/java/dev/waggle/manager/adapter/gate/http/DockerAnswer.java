@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 /**
  * An answer that the gate gives itself, in the form that Docker's clients understand.
  *
- * @param undecided whether it tells a manager that asked that another may decide
+ * @param undecided tells a forwarding manager that nothing was done, so it may retry elsewhere
  */
 public record DockerAnswer(int status, String body, boolean undecided) {
   public DockerAnswer(int status, String body) {
@@ -31,11 +31,7 @@ public record DockerAnswer(int status, String body, boolean undecided) {
     return new DockerAnswer(status, error(status, message).body(), true);
   }
 
-  /**
-   * This answer, for a step that needs it.
-   *
-   * @throws Refusal unless it is 200
-   */
+  /** Returns this answer if its status is 200; otherwise throws it as a {@link Refusal}. */
   public DockerAnswer required() {
     if (status != 200) {
       throw new Refusal(this);

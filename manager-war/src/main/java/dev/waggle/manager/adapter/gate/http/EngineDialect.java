@@ -3,13 +3,13 @@ package dev.waggle.manager.adapter.gate.http;
 import dev.waggle.model.api.ApiVersion;
 import java.util.Optional;
 
-/** The versions of the API that the host's engine serves. Clients may use all of Waggle's. */
+/** The API versions that the host's engine serves. Clients may use any that Waggle supports. */
 public record EngineDialect(ApiVersion lowest, ApiVersion highest) {
-  /** Of an engine that has not answered yet: it gets every request as it is, and may refuse it. */
+  /** Assumed until the engine first responds: requests pass unchanged, and may be refused. */
   public static final EngineDialect UNKNOWN =
       new EngineDialect(ApiVersion.LOWEST, ApiVersion.HIGHEST);
 
-  /** The request target with the engine's version that is nearest to the one that it names. */
+  /** Returns the target with its API version clamped to the engine's range. */
   public String target(String target) {
     return ApiVersion.split(target)
         .map(asked -> "/v" + nearest(asked.version()) + asked.path())
@@ -18,7 +18,7 @@ public record EngineDialect(ApiVersion lowest, ApiVersion highest) {
 
   private ApiVersion nearest(ApiVersion asked) {
     if (asked.refusal(ApiVersion.HIGHEST).isPresent()) {
-      return asked; // what it means is unknown here: the engine decides
+      return asked; // unknown to Waggle: let the engine decide
     }
     if (asked.compareTo(lowest) < 0) {
       return lowest;
@@ -26,14 +26,14 @@ public record EngineDialect(ApiVersion lowest, ApiVersion highest) {
     return asked.compareTo(highest) > 0 ? highest : asked;
   }
 
-  /** Whether the client counts on a change of that version, which the engine does not have. */
+  /** Whether the client's API version is at least {@code change}, but the engine's is older. */
   public boolean lacks(String target, String change) {
     return asked(target)
         .filter(asked -> !asked.isBelow(change) && nearest(asked).isBelow(change))
         .isPresent();
   }
 
-  /** Whether the engine applies a change of that version, which the client does not know. */
+  /** Whether the client's API version is below {@code change}, but the engine's lowest isn't. */
   public boolean imposes(String target, String change) {
     return asked(target)
         .filter(asked -> asked.isBelow(change) && !nearest(asked).isBelow(change))

@@ -5,24 +5,22 @@ import io.netty.channel.RecvByteBufAllocator;
 import java.time.Duration;
 
 /**
- * Upper limits on what a client can make the gate hold. A stranger is a client of the cluster port
- * that has shown no certificate of the swarm, or not yet.
+ * Limits on the resources that a client can make the gate hold. A client of the cluster port is
+ * unauthenticated until it has presented a certificate of the swarm.
  *
- * @param connections open at once, for each listener, those of strangers and other managers not
- *     counted
- * @param connectionsPerNode of these, of one node on the cluster port
- * @param strangers connections of strangers at once
- * @param strangersPerAddress of these, from one address
- * @param head from a request head's first byte to its last; also the TLS handshake, and a
- *     stranger's body
+ * @param connections open connections per listener, not counting managers and unauthenticated ones
+ * @param connectionsPerNode open connections of one node on the cluster port
+ * @param strangers open unauthenticated connections
+ * @param strangersPerAddress open unauthenticated connections from one address
+ * @param head the timeout for a request's head, a TLS handshake, and an unauthenticated body
  * @param body bytes of one request body that goes to the server or the leader
- * @param bodyTime from such a request's head to its body's last byte
- * @param bodiesInFlight bytes of all such bodies that are not answered yet, small ones and
- *     strangers' not counted; workers have as many of their own, each half of them, and so have
- *     administrators' sessions
- * @param leaderWait how long after the last leader was lost requests wait for the next
- * @param linger how long the rest of a refused request is read and thrown away
- * @param strangerLife how long a connection without a certificate of the swarm may last
+ * @param bodyTime the timeout from such a request's head to its body's last byte
+ * @param bodiesInFlight bytes of all such bodies that await an answer, except small and
+ *     unauthenticated ones. Workers and administrators' sessions each have a separate budget of
+ *     this size, of which one sender may use half
+ * @param leaderWait how long after the loss of a leader requests wait for the next
+ * @param linger how long the rest of a refused request is read and discarded
+ * @param strangerLife how long an unauthenticated connection may stay open
  */
 public record GateLimits(
     int connections,
@@ -38,15 +36,15 @@ public record GateLimits(
     Duration strangerLife) {
 
   /**
-   * Bytes of a member's body that is not counted: a heartbeat, what a node says of itself, most
-   * reports. The number of connections bounds what those take.
+   * A member's bodies up to this size, such as heartbeats and most reports, do not count against a
+   * budget. The connection limit bounds their memory.
    */
   public static final long SMALL_BODY = 16 * 1024;
 
-  /** Bytes of one body of a stranger: a request to join, with what its node is. */
+  /** Bytes of one unauthenticated body: enough for a join request with a node description. */
   public static final long STRANGERS_BODY = 64 * 1024;
 
-  /** Bytes of all bodies that strangers have sent and that are not answered yet. */
+  /** Bytes of all unauthenticated bodies that await an answer. */
   public static final long STRANGERS_BODIES = 1 << 20;
 
   /** Bytes of one body of a viewer or an operator, who name a few fields and never a spec. */
@@ -55,10 +53,10 @@ public record GateLimits(
   /** Bytes of all such bodies that are not answered yet. A session has a quarter. */
   public static final long VIEWERS_BODIES = 4 << 20;
 
-  /** For a node that has the JVM's heap to itself. */
+  /** The limits for a node that has the JVM's heap to itself. */
   public static final GateLimits DEFAULTS = forHeap(Runtime.getRuntime().maxMemory());
 
-  /** Bodies take several times their size until they are answered, so that the heap bounds them. */
+  /** Scales the limits to the heap: a body takes several times its size until it is answered. */
   public static GateLimits forHeap(long heapBytes) {
     return new GateLimits(
         connections(heapBytes),
@@ -74,7 +72,7 @@ public record GateLimits(
         Duration.ofSeconds(60));
   }
 
-  /** Each node of the swarm holds two or three at the leader; one takes less than 50 KB of heap. */
+  /** Each node holds two or three connections to the leader, each under 50 KB of heap. */
   static int connections(long heapBytes) {
     return Math.toIntExact(Math.max(2_000, heapBytes / (128 << 10)));
   }
@@ -84,12 +82,12 @@ public record GateLimits(
     return leaderWait.multipliedBy(4);
   }
 
-  /** At most 256 KB at once: so much a connection holds while the other side takes nothing. */
+  /** Reads at most 256 KB at once, which bounds what a connection buffers for a stalled peer. */
   public static RecvByteBufAllocator readSizes() {
     return new AdaptiveRecvByteBufAllocator(512, 4096, 64 * 1024).maxMessagesPerRead(4);
   }
 
-  /** On the cluster port one record of TLS at once: whoever connects can make it hold as much. */
+  /** Reads one TLS record at a time, because anyone can make the cluster port buffer as much. */
   public static RecvByteBufAllocator clusterReadSizes() {
     return new AdaptiveRecvByteBufAllocator(512, 2048, 16 * 1024).maxMessagesPerRead(1);
   }

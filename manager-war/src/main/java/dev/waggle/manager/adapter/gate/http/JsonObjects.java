@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * A splitter that finds the objects in JSON text while it streams. It holds one object at a time,
- * and checks no syntax: all parts together are the bytes that it got.
+ * and checks no syntax: the concatenated parts equal the input.
  */
 public final class JsonObjects {
   /** A larger object is passed on in parts, like the text between objects. */

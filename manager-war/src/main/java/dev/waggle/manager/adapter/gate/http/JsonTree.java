@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Access to JSON that the gate forwards with all its unknown fields. What is missing is empty. */
+/** Untyped access to JSON, which preserves unknown fields. Missing values read as empty. */
 public final class JsonTree {
   private JsonTree() {}
 
-  /** A request's body; empty if it is no object, and then the engine says what is wrong. */
+  /** Parses a body. Returns an empty map if it is no object; the engine reports the error. */
   public static Map<String, @Nullable Object> parse(byte[] json) {
     try {
       return object(EngineJson.api().fromJson(json, Map.class));

@@ -8,7 +8,7 @@ import io.netty.channel.epoll.EpollChannelOption;
 public final class KeepAlive {
   private KeepAlive() {}
 
-  /** A machine that has lost its power closes nothing. */
+  /** Enables keep-alive, to detect a peer that lost power without closing the connection. */
   public static void enable(Channel channel) {
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, 30);

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.http;
 
-/** Aborts the steps that it is thrown in; the client gets its answer. */
+/** Aborts the handling of a request, and carries the answer for the client. */
 public final class Refusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

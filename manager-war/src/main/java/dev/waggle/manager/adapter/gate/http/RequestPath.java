@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * A request's path as every server behind the gate will understand it: decoded segments without the
- * API version in front. Forms on which two servers could disagree do not become a path.
+ * API version in front. Paths that two servers could read differently are rejected.
  */
 public record RequestPath(List<String> segments) {
   private static final Pattern VERSION = Pattern.compile("v[0-9.]+");

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What Docker takes or refuses in JSON, while the server would answer with a page of HTML. */
+/** Repairs or refuses requests that the application server would answer with an HTML error. */
 public final class ServerSyntax {
   private static final String WORD = "[\\w!#$%&'*+.^`|~-]++";
   private static final String TYPE =

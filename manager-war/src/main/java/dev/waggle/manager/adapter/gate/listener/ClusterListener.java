@@ -19,7 +19,7 @@ public final class ClusterListener {
   /** For clients only: docker-py before version 6 speaks nothing newer. */
   private static final String OLDER_PROTOCOL = "TLSv1.2";
 
-  /** Those of TLS 1.3, and their equals in 1.2. */
+  /** The cipher suites of TLS 1.3, and their equivalents in TLS 1.2. */
   private static final Pattern CIPHERS =
       Pattern.compile("TLS_(ECDHE_ECDSA_WITH_)?(AES_\\d+_GCM|CHACHA20_POLY1305)_SHA\\d+");
 
@@ -29,7 +29,7 @@ public final class ClusterListener {
     this.port = port;
   }
 
-  /** Binds without accepting anyone: who connects already waits in the kernel's queue. */
+  /** Binds the port. Clients wait in the kernel's backlog until {@link #letIn}. */
   public static ClusterListener bind(
       InetSocketAddress listen, GateContext context, EventLoopGroup accepting, EventLoopGroup io) {
     TcpPort port = FrontInitializer.clusterPort(context);

@@ -24,14 +24,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection to the console. It has a stranger's limits until a request shows a session, and
- * lasts no longer than that session. Its answers get the headers that keep a browser from running
- * them. Touched by its event loop only.
+ * One connection to the console. It counts as unauthenticated until a request presents a session,
+ * and is closed when that session ends. Its responses get security headers that keep a browser from
+ * executing them. Confined to its event loop.
  */
 final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private static final long POLL_MILLIS = 250;
 
-  /** Polls for which a write may finish after its session: it may be the one that signs out. */
+  /** How many polls a write request may outlast its session: it may be the sign-out itself. */
   private static final int POLLS_FOR_A_WRITE = 40;
 
   private static final int LOGGED_PATH = 100;
@@ -45,7 +45,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
   private final Strangers strangers;
   private final SharedPool places;
 
-  /** Who last showed a session here. */
+  /** The user who last authenticated on this connection. */
   private Caller.@Nullable Person person;
 
   /** Whether the last request reads with that session, and so may be a stream. */
@@ -64,7 +64,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     this.places = places;
   }
 
-  /** Serves HTTP on a connection that has a stranger's place. */
+  /** Starts serving HTTP. The connection is closed unless it authenticates in time. */
   void serve() {
     long life = gate.limits().strangerLife().toMillis();
     untilClosed(channel.eventLoop().schedule(this::closeIfStranger, life, TimeUnit.MILLISECONDS));
@@ -106,7 +106,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     channel.closeFuture().addListener(closed -> places.leave(shown));
     strangers.leave(channel);
     KeepAlive.enable(channel);
-    // A poll, because nothing tells of a time that passes.
+    // Poll, because no event signals that a session has expired.
     untilClosed(
         channel
             .eventLoop()
@@ -135,7 +135,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     if (reading && hasLostSession()) {
       ReferenceCountUtil.release(part);
       promise.tryFailure(new ClosedChannelException());
-      // Not from within the writer's turn, which does not expect the connection to close under it.
+      // Close later: the writer does not expect the connection to close during its call.
       channel.eventLoop().execute(this::cut);
       return;
     }
@@ -149,7 +149,7 @@ final class ConsoleConnection extends ChannelOutboundHandlerAdapter {
     context.write(part, promise);
   }
 
-  /** The page's files bring a policy of their own. */
+  /** Adds the security headers. The console's static files set their own content policy. */
   private static void protect(HttpHeaders headers) {
     headers
         .set("X-Content-Type-Options", "nosniff")

@@ -40,7 +40,7 @@ public final class ConsoleListener {
     TcpPort port = new TcpPort(front.strangers, front::serve);
     port.bind(listen, OPTION, accepting, io);
     if (tls.isEmpty()) {
-      // Browsers look for a name below localhost there first, so nobody else may listen there.
+      // Browsers try ::1 first for *.localhost, so no other program may listen there.
       try {
         InetSocketAddress twin = new InetSocketAddress(NetUtil.LOCALHOST6, listen.getPort());
         port.bind(twin, OPTION, accepting, io);
@@ -60,7 +60,7 @@ public final class ConsoleListener {
     return port.address();
   }
 
-  /** Closes the port and all its connections; waits for that. */
+  /** Closes the port and all its connections, and waits until they are closed. */
   public void close() {
     port.close();
   }

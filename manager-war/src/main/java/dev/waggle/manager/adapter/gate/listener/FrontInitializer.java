@@ -30,7 +30,7 @@ final class FrontInitializer {
   private final ConnectionLimit clients;
   private final Strangers strangers;
 
-  /** Computes a crowd's handshakes beside the event loops. Its thread ends when it is idle. */
+  /** Runs TLS handshakes off the event loops during a burst. Its thread ends when idle. */
   private final Executor crowd;
 
   private FrontInitializer(GateContext context, boolean local) {
@@ -39,7 +39,7 @@ final class FrontInitializer {
     this.known =
         new ConnectionLimit(
             limits.connections(), local ? limits.connections() : limits.connectionsPerNode());
-    // Places of their own: no tool can take those of the agents.
+    // A separate limit, so that remote clients cannot use up the agents' connections.
     this.clients = new ConnectionLimit(limits.connections() / 4, limits.connectionsPerNode());
     this.strangers = new Strangers(limits.strangers(), limits.strangersPerAddress());
     this.crowd =
@@ -109,7 +109,7 @@ final class FrontInitializer {
   private void letIn(Channel channel, Caller caller, String peer) {
     if (caller.amongst(context.trust().managers()).isManager()) {
       strangers.favour(peer);
-      // It forwards what others ask it, and has counted those at its own listeners.
+      // No limit: a manager forwards for others, whom its own listeners have counted.
       FrontHandler.install(channel, context, caller, peer);
       return;
     }

@@ -24,9 +24,8 @@ final class Greeting extends ChannelInboundHandlerAdapter {
   private final Consumer<Optional<Caller>> greeted;
 
   /**
-   * @param certificates what the one is worth that is shown
-   * @param greeted told the node or client whose certificate was shown, empty for a stranger; puts
-   *     what reads requests into the pipeline
+   * @param certificates checks the presented certificate
+   * @param greeted gets the authenticated node or client, or empty; must add the HTTP handlers
    */
   Greeting(Certificates certificates, Consumer<Optional<Caller>> greeted) {
     this.certificates = certificates;

@@ -57,7 +57,7 @@ public final class MetricsListener {
     return port.address();
   }
 
-  /** Closes the port and all its connections; waits for that. */
+  /** Closes the port and all its connections, and waits until they are closed. */
   public void close() {
     port.close();
   }

@@ -37,7 +37,6 @@ final class MonitoringPages {
   private static final String JSON = "application/json";
   private static final Page NO_ANSWER = Page.error(503, "the node does not answer: see its log");
 
-  /** An answer. */
   record Page(int status, String type, String body) {
     static Page error(int status, String message) {
       return new Page(status, JSON, DockerAnswer.error(status, message).body());
@@ -106,12 +105,12 @@ final class MonitoringPages {
         : NO_ANSWER;
   }
 
-  /** Hundreds of series that name Java methods, with nanoseconds where they say seconds. */
+  /** Drops the hundreds of Fault Tolerance series, which label nanoseconds as seconds. */
   private static String withoutFaultTolerance(String metrics) {
     return metrics.replaceAll("(?m)^(# \\w+ )?ft_.*\n", "");
   }
 
-  /** A reason may quote paths, addresses and errors of the engine. */
+  /** Strips the health checks' details, which may quote paths, addresses and engine errors. */
   private static Page withoutReasons(DockerAnswer answer) {
     Health health;
     try {

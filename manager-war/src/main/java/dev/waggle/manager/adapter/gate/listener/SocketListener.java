@@ -32,13 +32,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A unix socket: whoever may open the file may do everything, so only its owner may, and who may
- * open the engine's if it is for containers.
+ * Listens on a unix socket. Access to the file grants the whole API, so by default only its owner
+ * has it. The socket for containers copies the permissions of the engine's socket.
  */
 public final class SocketListener {
   private static final Logger LOG = System.getLogger(SocketListener.class.getName());
 
-  /** The kernel's limit is 107; the hidden name that is bound first is shorter than the last. */
+  /** The kernel's limit is 107. The temporary name is shorter than the final one. */
   private static final int PATH_BYTES = 100;
 
   private final Path socket;
@@ -51,8 +51,7 @@ public final class SocketListener {
   private boolean closed;
 
   /**
-   * @param asOpenAs another socket, whose group may use this one too if it may use that; that tells
-   *     nobody more who can come near this one
+   * @param asOpenAs a socket whose group and mode this one copies, so nobody gains new rights
    */
   public SocketListener(
       Path socket,
@@ -95,7 +94,7 @@ public final class SocketListener {
     open(Optional.empty());
   }
 
-  /** The same for the members of this group, too. */
+  /** Like {@link #open()}, and also grants the group access. */
   public synchronized void open(Optional<GroupPrincipal> group) {
     if (closed) {
       return;
@@ -140,12 +139,12 @@ public final class SocketListener {
     return step.channel();
   }
 
-  /** Checks again who may use the other socket: an engine may start later than the node. */
+  /** Copies the engine socket's permissions again: the engine may start after the node. */
   public void follow() {
     asOpenAs.ifPresent(other -> letGroupIn(socket, other));
   }
 
-  /** A node that may not give the group away keeps the socket for its owner. */
+  /** Copies group and mode. If the node may not change the group, only the owner has access. */
   private static void letGroupIn(Path bound, Path other) {
     try {
       Object group = Files.getAttribute(other, "unix:gid");
@@ -175,9 +174,8 @@ public final class SocketListener {
   }
 
   /**
-   * Removes the socket, then ends the connections: new clients see at once that it is shut. The
-   * file of the one for containers stays: without it the engine could not start those that mount
-   * it.
+   * Removes the socket file first, so that new clients fail at once, then closes the connections.
+   * The socket for containers keeps its file, or containers that mount it could not start.
    */
   public synchronized void close() {
     closed = true;

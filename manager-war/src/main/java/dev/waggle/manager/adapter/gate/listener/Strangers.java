@@ -23,7 +23,7 @@ import java.util.function.Predicate;
  * seconds is evicted only if its address has at least two more than the new one's. Otherwise the
  * new connection is refused.
  *
- * <p>After an election all agents dial at once. The managers' addresses then have a few places
+ * <p>After an election all agents dial at once. The managers' addresses then get a few connections
  * beyond the total, or no follower could forward a write.
  */
 final class Strangers {
@@ -35,7 +35,7 @@ final class Strangers {
   private static final int MOST_FAVOURED = 16;
   private static final int PLACES_OF_FAVOURED = 16;
 
-  /** So many handshakes hold up an event loop noticeably. */
+  /** More concurrent handshakes than this delay an event loop noticeably. */
   private static final int CROWD = 16;
 
   private record Place(Channel channel, String address, long since) {}
@@ -44,7 +44,7 @@ final class Strangers {
   private final int perAddress;
   private final List<Place> taken = new ArrayList<>();
 
-  /** The one that was seen last comes last. */
+  /** The managers' addresses, the most recently seen one last. */
   private final Set<String> favoured = new LinkedHashSet<>();
 
   Strangers(int inAll, int perAddress) {
@@ -82,7 +82,7 @@ final class Strangers {
     return true;
   }
 
-  /** One IPv6 client has all addresses of its /64. */
+  /** Groups IPv6 addresses by /64, because one client can use all of them. */
   private String countedAs(String source) {
     return Ipv6.is(source) && !favoured.contains(source)
         ? Ipv6.parse(source).map(number -> number.shiftRight(64) + "/64").orElse(source)
@@ -97,7 +97,7 @@ final class Strangers {
     taken.removeIf(place -> place.channel() == channel);
   }
 
-  /** A manager has authenticated from there. */
+  /** Records that a manager has authenticated from this address. */
   synchronized void favour(String address) {
     favoured.remove(address);
     favoured.add(address);
@@ -110,7 +110,7 @@ final class Strangers {
     return favoured.contains(address) && places <= PLACES_OF_FAVOURED;
   }
 
-  /** Whether a handshake from there is one of many, and may wait. */
+  /** Whether a handshake from this address is part of a burst, and may be queued. */
   synchronized boolean isInCrowd(String address) {
     return taken.size() > CROWD && !favoured.contains(address);
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * closes all of them.
  */
 final class TcpPort {
-  /** Linux' numbers of errors on both processors that the gate runs on. */
+  /** Linux errno values, which are the same on x86_64 and aarch64. */
   private static final int ADDRESS_IN_USE = 98;
 
   private static final int NO_SUCH_ADDRESS = 99;
@@ -52,11 +52,11 @@ final class TcpPort {
   /**
    * Binds one more address. Clients wait in the kernel's queue until {@link #letIn}.
    *
-   * @param option the one that chooses the address, for the message
+   * @param option the command-line option that sets the address, for the error message
    * @throws GateException if the port cannot be bound
    */
   void bind(InetSocketAddress listen, String option, EventLoopGroup accepting, EventLoopGroup io) {
-    // By name, since a server may have been told to prefer IPv4.
+    // Request IPv6 explicitly: the server's JVM may be set to prefer IPv4.
     ChannelFactory<EpollServerSocketChannel> sockets =
         listen.getAddress() instanceof Inet6Address only && only.isLoopbackAddress()
             ? () -> new EpollServerSocketChannel(InternetProtocolFamily.IPv6)
@@ -89,7 +89,7 @@ final class TcpPort {
 
   private void admit(Channel channel) {
     open.add(channel);
-    // Never without an address: behind the gate that would mean the API socket.
+    // Require an address: later code takes a peer without one for the API socket.
     if (!(channel.remoteAddress() instanceof InetSocketAddress from)
         || !strangers.enter(channel, NetUtil.toAddressString(from.getAddress()))) {
       channel.close();
@@ -108,7 +108,7 @@ final class TcpPort {
     return (InetSocketAddress) listening.get(0).localAddress();
   }
 
-  /** Closes the port and all its connections; waits for that. */
+  /** Closes the port and all its connections, and waits until they are closed. */
   void close() {
     listening.forEach(socket -> socket.close().awaitUninterruptibly());
     open.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
@@ -118,7 +118,7 @@ final class TcpPort {
     return number(failure.getCause()) == ADDRESS_IN_USE;
   }
 
-  /** The system's words are in the machine's language, its numbers are not. */
+  /** Returns the errno. The error's text is localized and cannot be matched. */
   private static int number(@Nullable Throwable cause) {
     return cause instanceof NativeIoException told ? -told.expectedErr() : 0;
   }

@@ -17,11 +17,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node adds to a container so that it resolves the swarm's names. Clients do not see it: a
- * tool that recreates a container from its inspection would keep the host's nameservers for ever.
+ * The DNS settings that a node adds so that a container resolves swarm names. They are hidden from
+ * clients, or a tool that recreates the container would pin the host's nameservers.
  */
 public final class AddedDns {
-  /** On a standalone container, as JSON: the settings that its user gave, and the additions. */
+  /** The label of a standalone container that holds, as JSON, the original and added values. */
   public static final String LABEL = StandaloneDns.LABEL;
 
   private static final List<String> SETTINGS = List.of("Dns", "DnsOptions");
@@ -33,7 +33,7 @@ public final class AddedDns {
    * Labels the request to create a container.
    *
    * @param asked its {@code HostConfig} as the client sent it
-   * @param filled the same with the additions
+   * @param filled its {@code HostConfig} with the additions
    */
   static void note(
       Map<String, @Nullable Object> request,
@@ -64,7 +64,7 @@ public final class AddedDns {
    * Takes the additions out of an inspected or listed container.
    *
    * @param task empty for a standalone container
-   * @param gateways of its overlay networks
+   * @param gateways the gateways of its overlay networks
    */
   static void hide(Map<String, @Nullable Object> container, String task, List<String> gateways) {
     Map<String, @Nullable Object> config = JsonTree.object(container.get("Config"));
@@ -102,7 +102,7 @@ public final class AddedDns {
     return noted;
   }
 
-  /** Of a mount or a bind. */
+  /** Returns the source of an entry of {@code Mounts} or {@code Binds}. */
   private static String source(@Nullable Object mount) {
     return mount instanceof String bind ? bind.split(":", 2)[0] : JsonTree.text(mount, "Source");
   }

@@ -26,8 +26,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's request that puts a standalone container on attachable networks of the swarm. The
- * agent gives a ticket for each, with the address. Used on the request's event loop only.
+ * Attaches a standalone container to swarm networks, for one request. The container joins each
+ * network's stand-in ({@link ListedNetwork}). The agent reserves its address by a ticket. Confined
+ * to the request's event loop.
  */
 final class Attachment {
   private static final Set<String> MODES = Set.of("", "default", "bridge", "host", "none");
@@ -36,7 +37,7 @@ final class Attachment {
   /** How long the agent may take to make a stand-in; Docker waits as long for an attachment. */
   private static final Duration KNOWN = Duration.ofSeconds(20);
 
-  /** A worker cannot tell a network that is on its way from a typing error. */
+  /** How long to wait for an unknown network: a worker cannot tell a new one from a typo. */
   private static final Duration UNKNOWN = Duration.ofSeconds(3);
 
   private final Upstreams upstreams;
@@ -44,7 +45,7 @@ final class Attachment {
   private final List<Attached> tickets = new ArrayList<>();
 
   /**
-   * Where a container joins.
+   * The engine network and the address that a container gets.
    *
    * @param ip empty if the engine is to choose
    */
@@ -81,7 +82,7 @@ final class Attachment {
     this.upstreams = upstreams;
   }
 
-  /** Whether it names no network of users. */
+  /** Whether the reference is a network mode, such as host, and not a user's network. */
   static boolean isMode(String reference) {
     return MODES.contains(reference) || reference.startsWith("container:");
   }
@@ -92,10 +93,7 @@ final class Attachment {
         .filter(ip -> !ip.isEmpty());
   }
 
-  /**
-   * Empty if the reference is the engine's business. Fails with {@link Refusal} if the container
-   * may not join.
-   */
+  /** Joins a swarm network; empty for other networks. Fails with {@link Refusal} if denied. */
   CompletableFuture<Optional<Place>> admit(String reference, @Nullable Object endpoint, Step step) {
     return find(reference)
         .thenCompose(
@@ -108,7 +106,7 @@ final class Attachment {
                     .orElseGet(() -> completedFuture(Optional.empty())));
   }
 
-  /** The attachable network of the swarm that is meant; as {@link #admit} otherwise. */
+  /** Like {@link #admit}, but only looks the network up. */
   CompletableFuture<Optional<NetworkSearch.OfSwarm>> find(String reference) {
     return isMode(reference) || upstreams.swarm().isEmpty() || !upstreams.hasEngine()
         ? completedFuture(Optional.empty())
@@ -148,8 +146,8 @@ final class Attachment {
   }
 
   /**
-   * Ends the tickets with the request. If the engine did not answer, they last until they expire:
-   * it may still create the container.
+   * Releases the tickets when the request completes. If the engine did not answer, they are left to
+   * expire, because it may still create the container.
    */
   CompletableFuture<NextHop> ending(CompletableFuture<NextHop> request) {
     return request
@@ -166,8 +164,8 @@ final class Attachment {
   }
 
   /**
-   * While the agent starts, or has yet to hear of a new network, the gate asks again. In the end a
-   * stand-in is enough: the engine has its slice.
+   * Gets a ticket, retrying while the agent starts or does not know the network yet. After a while
+   * an existing stand-in is enough: the engine picks an address from the node's slice.
    */
   private CompletableFuture<Place> ticket(
       NetworkSearch.OfSwarm found, Optional<String> ip, Step step, Duration waited) {

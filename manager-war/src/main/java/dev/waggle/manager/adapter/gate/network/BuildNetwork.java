@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code docker build --network}: an idle network gets its stand-in. The engine creates the build's
- * containers by itself, in the node's slice, and the ticket lasts until it expires.
+ * {@code docker build --network}: has the agent create the swarm network on this engine. The engine
+ * picks the build containers' addresses from the node's slice. The reservation just expires.
  */
 public final class BuildNetwork implements Handler {
   @Override

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** {@code docker ps --filter network=}: a network of the swarm is taken for its stand-in. */
+/** {@code docker ps --filter network=}: adds the engine's names of swarm networks. */
 public record ContainerList(KnownNetworks known) implements Handler {
   private static final String NETWORK = "network";
 
@@ -38,7 +38,7 @@ public record ContainerList(KnownNetworks known) implements Handler {
             });
   }
 
-  /** The engine takes a container on any of the filter's networks, and refuses a faulty filter. */
+  /** Extends the filter, whose values are ORed. A malformed filter is left to the engine. */
   private static String withStandIns(
       ApiRequest request, Stream<SwarmNetwork> networks, List<String> hostsOwn) {
     Map<String, List<String>> filters =

@@ -23,9 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The start of a stopped standalone container on attachable overlays. It waits until the nodes
- * route to its addresses and it can resolve names, and gets an address if it has none. No manager
- * is asked about its networks. A restart waits only for the names.
+ * Starts a stopped standalone container on attachable overlays. Assigns an address if it has none,
+ * and waits until routes and DNS are ready. Needs no manager. A restart waits only for DNS.
  */
 public final class ContainerStart implements Handler {
   @Override
@@ -81,7 +80,7 @@ public final class ContainerStart implements Handler {
         .thenApply(NextHop.Answered::new);
   }
 
-  /** The request goes on as it is: a stop may take longer than the gate's own calls. */
+  /** Forwards a restart unchanged: stopping may outlast the timeout of the gate's own calls. */
   private static CompletableFuture<NextHop> restart(
       ApiRequest request, InspectedContainer container) {
     Optional<Starting> late = container.lackingNameserver();
@@ -102,7 +101,7 @@ public final class ContainerStart implements Handler {
                     : NextHop.unchanged());
   }
 
-  /** By the container's names for them. Somebody may have pruned a stand-in since its last run. */
+  /** Returns the container's overlays by endpoint name, even if pruned from the engine. */
   private static Map<String, NetworkSearch.OfSwarm> overlays(
       InspectedContainer container, List<ListedNetwork> onEngine, KnownOverlays known) {
     Map<String, NetworkSearch.OfSwarm> overlays = new LinkedHashMap<>();
@@ -138,7 +137,7 @@ public final class ContainerStart implements Handler {
     return last;
   }
 
-  /** If the address that the gate chose is taken, or not in a recreated network, any will do. */
+  /** Falls back to any address if the one that the gate chose is taken or out of range. */
   private static CompletableFuture<Place> join(
       Attachment attachment,
       InspectedContainer container,
@@ -155,7 +154,7 @@ public final class ContainerStart implements Handler {
                     : CompletableFuture.<Place>failedFuture(failure));
   }
 
-  /** An engine looks for the network of the last run by its id, which a recreated one lacks. */
+  /** Reconnects the container if its address changed, or its network has a new engine id. */
   private static CompletableFuture<?> adopt(
       InspectedContainer container, String name, Place place) {
     String noted = JsonTree.text(container.endpoints().get(name), "NetworkID");

@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A container of the host's engine, as far as its networks go. */
+/** The network settings of an inspected container of the host's engine. */
 record InspectedContainer(Upstreams upstreams, Object json) {
-  /** What a user can set of an endpoint; the rest is the engine's record of the last run. */
+  /** The endpoint fields that a user can set. The engine fills in the others at each start. */
   private static final Set<String> SETTINGS =
       Set.of("IPAMConfig", "Links", "Aliases", "DriverOpts", "GwPriority", "MacAddress");
 
-  /** Empty if the engine does not show it, and then the engine says what is wrong. */
+  /** Inspects the container. Returns empty on failure; the engine reports the error later. */
   static CompletableFuture<Optional<InspectedContainer>> of(Upstreams upstreams, String reference) {
     if (!reference.matches("/?[\\w.-]+")) {
       return completedFuture(Optional.empty());
@@ -44,7 +44,7 @@ record InspectedContainer(Upstreams upstreams, Object json) {
     return Boolean.TRUE.equals(JsonTree.at(json, "State", "Running"));
   }
 
-  /** Empty if it was created with the swarm's nameserver. */
+  /** Returns the start notice for the agent; empty if created with the swarm's nameserver. */
   Optional<Starting> lackingNameserver() {
     long pid = JsonTree.at(json, "State", "Pid") instanceof Number number ? number.longValue() : 0;
     return Optional.of(new Starting(JsonTree.text(json, "Id"), pid))
@@ -56,7 +56,7 @@ record InspectedContainer(Upstreams upstreams, Object json) {
         List.of("/" + name()), JsonTree.text(json, "Config", "Labels", TaskName.LABEL));
   }
 
-  /** By the engine's names of the networks. */
+  /** Returns the endpoints by the engine's network name. */
   Map<String, @Nullable Object> endpoints() {
     return JsonTree.object(JsonTree.at(json, "NetworkSettings", "Networks"));
   }

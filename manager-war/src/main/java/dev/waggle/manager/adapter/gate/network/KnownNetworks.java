@@ -20,11 +20,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows of the swarm's networks without a leader: its replica of the state, its
- * agent's table, and which network each id of the engine stands for. Shared between threads.
+ * Looks up swarm networks without a leader: in this node's replica of the state, in its agent's
+ * table, and in a cache that maps the engine's network ids to them. Thread-safe.
  */
 public final class KnownNetworks {
-  /** Events and stopped containers name networks that the engine has removed. */
+  /** Ids are cached because events and stopped containers refer to removed networks. */
   private static final int MOST_IDS = 4_096;
 
   private static final int ENGINE_ID = 64;
@@ -40,7 +40,7 @@ public final class KnownNetworks {
     state = replica;
   }
 
-  /** Those of a task, on whichever node it is; empty unless this manager knows the task. */
+  /** Returns the networks of a task on any node; empty unless this manager knows the task. */
   Optional<List<SwarmNetwork>> ofTask(String id) {
     return state
         .get()
@@ -57,7 +57,7 @@ public final class KnownNetworks {
                                     .map(NetworkAttachment::network))));
   }
 
-  /** All that this node has heard of, whether or not they have a stand-in. */
+  /** Returns all swarm networks that this node knows, whether or not the engine has them. */
   CompletableFuture<List<SwarmNetwork>> all(Upstreams upstreams) {
     return state
         .get()
@@ -100,7 +100,7 @@ public final class KnownNetworks {
     }
   }
 
-  /** Finds the swarm's network for one of the engine. Used on the request's event loop only. */
+  /** Maps the engine's networks to the swarm's. Confined to the request's event loop. */
   public final class Lookup {
     private final Upstreams upstreams;
     private final Optional<String> swarm;
@@ -119,7 +119,7 @@ public final class KnownNetworks {
     }
 
     /**
-     * Empty for a network of the host.
+     * Returns the swarm network behind an engine network; empty for a network of the host.
      *
      * @param id empty for a container that has never started
      */
@@ -132,7 +132,7 @@ public final class KnownNetworks {
           .orElseGet(() -> listed().thenCompose(all -> find(id, name, all)));
     }
 
-    /** A container finds its network by the name at each start, whatever id it shows. */
+    /** Matches by id, then by name: a container resolves its network by name at each start. */
     private CompletableFuture<Optional<SwarmNetwork>> find(
         String id, String name, List<ListedNetwork> onEngine) {
       return onEngine.stream()

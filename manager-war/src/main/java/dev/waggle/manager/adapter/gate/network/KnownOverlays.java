@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** The attachable networks in the agent's table. An idle one has no stand-in that would tell. */
+/** The attachable networks in the agent's table, including unused ones that the engine lacks. */
 record KnownOverlays(List<NetworkInspect> all) {
-  /** None if the agent does not answer. */
+  /** Fetches the networks from the agent; none if it does not answer. */
   static CompletableFuture<KnownOverlays> of(Upstreams upstreams) {
     return TableNetworks.of(upstreams, AgentSocket.NETWORKS).thenApply(KnownOverlays::in);
   }
@@ -38,7 +38,7 @@ record KnownOverlays(List<NetworkInspect> all) {
     return all.stream().filter(network -> network.name().equals(name)).findFirst();
   }
 
-  /** By the name, else by the beginning of exactly one id. */
+  /** Finds a network by name, else by a unique id prefix. */
   Optional<NetworkInspect> find(String reference) {
     List<NetworkInspect> begun = all.stream().filter(n -> n.id().startsWith(reference)).toList();
     return named(reference).or(() -> begun.stream().findFirst().filter(any -> begun.size() == 1));
@@ -58,7 +58,7 @@ record KnownOverlays(List<NetworkInspect> all) {
         .asOfSwarm();
   }
 
-  /** As its stand-in would show it. */
+  /** Describes the network as if the engine had it. */
   private static NetworkInspect shown(NetworkRow row) {
     Map<String, String> labels =
         Map.of(

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * that the agent has made for a network of the swarm.
  */
 record ListedNetwork(Object json) {
-  /** None if the engine has not answered with a list. */
+  /** Parses the engine's list. Returns no networks if the request failed. */
   static List<ListedNetwork> listed(DockerAnswer answer) {
     return answer.status() == 200
         ? JsonTree.parseList(answer).stream().map(ListedNetwork::new).toList()
@@ -68,9 +68,7 @@ record ListedNetwork(Object json) {
     return texts;
   }
 
-  /**
-   * What another swarm has left on the engine counts as the host's, so that users can remove it.
-   */
+  /** Whether this is a stand-in of the swarm. Other swarms' count as the host's: removable. */
   boolean standsInFor(Optional<String> swarm) {
     return !swarmId().isEmpty()
         && swarm.filter(id -> !isOverlay() || id.equals(label(OverlayLabels.SWARM))).isPresent();
@@ -105,7 +103,7 @@ record ListedNetwork(Object json) {
         .filter(text -> !text.isEmpty());
   }
 
-  /** Empty if its first pool says all. */
+  /** Returns the address pools from the label; empty if the first IPAM pool is sufficient. */
   Optional<OverlayPools> pools() {
     return PoolsLabel.read(label(PoolsLabel.NAME));
   }
@@ -114,7 +112,7 @@ record ListedNetwork(Object json) {
     return pools.configs().stream().map(NetworkIpamConfig::of).toList();
   }
 
-  /** The swarm's network, as far as its stand-in tells. */
+  /** Describes the swarm network from the data on this stand-in. */
   NetworkInspect asOfSwarm() {
     NetworkIpamConfig pool =
         new NetworkIpamConfig(
@@ -144,7 +142,7 @@ record ListedNetwork(Object json) {
         Extra.NONE);
   }
 
-  /** Stand-ins for the drivers of a host, such as macvlan, name no swarm. */
+  /** Only overlays have the swarm label. Stand-ins with a local driver, like macvlan, do not. */
   boolean isOverlay() {
     return !label(OverlayLabels.SWARM).isEmpty();
   }

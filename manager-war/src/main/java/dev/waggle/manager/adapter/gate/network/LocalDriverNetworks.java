@@ -8,14 +8,14 @@ import dev.waggle.node.AgentSocket;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The stand-ins of attachable networks with a local driver, which the agent creates on demand. */
+/** Has the agent create an attachable swarm network with a local driver on the host's engine. */
 record LocalDriverNetworks(Upstreams upstreams) {
   private static final Duration STEP = Duration.ofMillis(200);
 
   /** How long a new network may take to reach the agent's table. */
   private static final Duration ON_ITS_WAY = Duration.ofSeconds(5);
 
-  /** Asks also for one that the engine has, so that the agent keeps it for the container. */
+  /** Asks even if the engine has the network, so that the agent keeps it for the container. */
   CompletableFuture<ListedNetwork> provide(NetworkInspect network) {
     return provide(network, Duration.ZERO);
   }

@@ -24,7 +24,7 @@ public final class NetworkCreation implements Handler {
     try {
       asked = EngineJson.api().fromJson(request.body(), NetworkCreateRequest.class);
     } catch (MalformedJsonException e) {
-      // An engine that accepts the body after all would say of an overlay that it is in no swarm.
+      // Send overlays to the leader: the engine would only say that it is in no swarm.
       boolean overlay =
           new String(request.body(), StandardCharsets.UTF_8)
               .contains('"' + OverlayLabels.DRIVER + '"');
@@ -37,7 +37,7 @@ public final class NetworkCreation implements Handler {
         !asked.configOnly().orElse(false)
             && (asked.driver().orElse("").equals(OverlayLabels.DRIVER)
                 || asked.scope().orElse("").equals("swarm"));
-    // Each side checks its own names; the gate checks the other's.
+    // Engine and leader each check only their own names, so check the other side here.
     NetworkSearch search = NetworkSearch.of(request);
     return (ofSwarm ? hostHas(search, name) : swarmHas(search, name))
         .thenApply(

@@ -10,7 +10,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** {@code docker network disconnect}, also from the stand-in that a removed network has left. */
+/** {@code docker network disconnect}, also from a removed swarm network that the engine keeps. */
 public final class NetworkDisconnect implements Handler {
   @Override
   public CompletableFuture<NextHop> handle(ApiRequest request) {
@@ -35,7 +35,7 @@ public final class NetworkDisconnect implements Handler {
                     : completedFuture(sent));
   }
 
-  /** The container may lose its first nameserver, and the next command may look a name up. */
+  /** Disconnects, then waits for DNS: the container may have lost its first nameserver. */
   private static CompletableFuture<NextHop> awaitingNames(ApiRequest request, String target) {
     Attachment attachment = new Attachment(request.upstreams());
     return request

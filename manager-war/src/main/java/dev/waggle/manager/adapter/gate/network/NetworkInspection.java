@@ -38,7 +38,7 @@ public final class NetworkInspection implements Handler {
             });
   }
 
-  /** A worker has only the stand-in so far. */
+  /** On a worker, adds the details from the agent's table that the engine's network lacks. */
   private static CompletableFuture<NetworkInspect> completed(
       ApiRequest request, NetworkInspect network) {
     if (request.upstreams().isManager()) {

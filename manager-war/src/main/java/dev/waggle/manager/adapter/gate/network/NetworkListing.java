@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** {@code docker network ls}: the host's networks and the swarm's, without the stand-ins. */
+/** {@code docker network ls}: merges the host's and the swarm's networks, without duplicates. */
 public final class NetworkListing implements Handler {
   @Override
   public boolean applies(ApiRequest request) {
@@ -42,7 +42,7 @@ public final class NetworkListing implements Handler {
       DockerAnswer host,
       DockerAnswer swarm,
       Map<String, List<String>> filters) {
-    // A manager deploys and removes stacks while its engine is down.
+    // A manager must be able to deploy and remove stacks while its engine is down.
     if (host.status() != 200 && !(host.status() == 502 && swarm.status() == 200)) {
       throw new Refusal(host);
     }
@@ -61,7 +61,8 @@ public final class NetworkListing implements Handler {
                   search.standIns(all).stream()
                       .map(standIn -> table.completed(standIn.asOfSwarm(), false))
                       .collect(Collectors.toCollection(ArrayList::new));
-              // A worker lists what it uses, as in Docker. Compose looks for an idle one by name.
+              // As in Docker, a worker lists only networks in use. But Compose looks unused ones up
+              // by name.
               if (filters.containsKey("name")) {
                 KnownOverlays.in(table).all().stream()
                     .filter(idle -> here.stream().noneMatch(one -> one.id().equals(idle.id())))

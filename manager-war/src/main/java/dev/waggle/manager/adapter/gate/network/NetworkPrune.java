@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One {@code docker network prune}: the host's unused networks without any swarm's stand-ins, then
- * the swarm's. As in Docker, the swarm's stay if no leader answers.
+ * One {@code docker network prune}. Prunes the host's networks, except those that implement a swarm
+ * network (stand-ins), then the swarm's. As in Docker, the swarm's stay without a leader.
  */
 public final class NetworkPrune {
   private static final String DELETED = "NetworksDeleted";
@@ -65,8 +65,8 @@ public final class NetworkPrune {
 
   private CompletableFuture<?> pruneHost(
       Map<String, List<String>> filters, PruneFilter filter, List<ListedNetwork> all) {
-    // The engine spares only what has all labels of this filter: ours cannot join the client's.
-    // And a stand-in with ConfigFrom has no labels.
+    // The engine spares only networks with all labels of this filter, so ours cannot be added to
+    // the client's. And a stand-in with ConfigFrom has no labels.
     if (filters.containsKey(PruneFilter.SPARED)
         || all.stream().anyMatch(it -> !it.swarmId().isEmpty() && it.labels().isEmpty())) {
       return upstreams

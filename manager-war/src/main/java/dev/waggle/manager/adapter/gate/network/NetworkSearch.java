@@ -19,18 +19,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds the network that a client means: by the whole id, else the name, else the beginning of an
- * id, and the host's before the swarm's. So the host's own need no leader.
+ * Resolves a network reference by full id, then name, then id prefix. The host's networks take
+ * precedence over the swarm's, so they work without a leader.
  *
- * @param version what precedes the path in the client's request, such as {@code /v1.41}
+ * @param version the version prefix of the client's request, such as {@code /v1.41}
  */
 record NetworkSearch(Upstreams upstreams, String version) {
-  /**
-   * No list shows the engine's id of a stand-in, so a word like "db" is not meant as its beginning.
-   */
+  /** The shortest prefix that matches a stand-in's hidden engine id, so that "db" does not. */
   static final int SHORT_ID = 12;
 
-  /** What a reference means. */
+  /** The result of a search. */
   sealed interface Meant {}
 
   /** A network of the host, or several: the engine decides. */
@@ -39,14 +37,14 @@ record NetworkSearch(Upstreams upstreams, String version) {
   /**
    * A network of the swarm.
    *
-   * @param standIn empty while the engine has none
+   * @param standIn the engine's network that implements it; empty while there is none
    */
   record OfSwarm(NetworkInspect network, Optional<ListedNetwork> standIn) implements Meant {}
 
   /**
-   * None that this node knows.
+   * A network that this node does not know.
    *
-   * @param leftover a stand-in that the engine would take for it, such as that of a removed network
+   * @param leftover a stand-in that the engine would match, such as that of a removed network
    */
   record Unknown(Optional<ListedNetwork> leftover) implements Meant {}
 
@@ -59,7 +57,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
     return version + "/networks/" + network;
   }
 
-  /** The engine answers, unless it would take a stand-in for the network. */
+  /** Passes the request to the engine, unless the engine would match a stand-in. */
   NextHop leaveToEngine(Meant meant, String reference) {
     if (meant instanceof OfHost
         || meant instanceof Unknown unknown
@@ -123,7 +121,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
     return meant;
   }
 
-  /** Weighs what the swarm has against so many of the host's ids that begin with the reference. */
+  /** Chooses between the swarm's result and {@code begun} id prefix matches on the host. */
   private static Meant beside(Meant inSwarm, String reference, long begun) {
     if (begun == 0) {
       return inSwarm;
@@ -206,7 +204,7 @@ record NetworkSearch(Upstreams upstreams, String version) {
         : new OfSwarm(standIn.get().asOfSwarm(), standIn);
   }
 
-  /** Of two with one name the older is left from a removed network. */
+  /** Finds a stand-in. Of two with one name, the older is a leftover of a removed network. */
   private static Optional<ListedNetwork> standIn(String reference, List<ListedNetwork> standIns) {
     Optional<ListedNetwork> named =
         standIns.stream()

@@ -8,16 +8,16 @@ import dev.waggle.model.net.OverlayLabels;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The IPv6 address of an endpoint on an overlay network, which goes with its IPv4 address. */
+/** The IPv6 address of an overlay endpoint, which is derived from its IPv4 address. */
 final class PairedAddress {
   static final String FIELD = "IPv6Address";
 
   private PairedAddress() {}
 
   /**
-   * The IPv4 address that the settings ask for, in either family.
+   * Returns the IPv4 address that the endpoint requests, directly or by its IPv6 counterpart.
    *
-   * @throws Refusal if they ask for an IPv6 address that the container cannot have
+   * @throws Refusal if the container cannot have the requested IPv6 address
    */
   static Optional<String> wanted(NetworkInspect network, @Nullable Object endpoint) {
     Optional<String> ipv4 = Attachment.addressOf(endpoint);
@@ -40,7 +40,7 @@ final class PairedAddress {
     return Optional.of(paired);
   }
 
-  /** Empty text if the settings ask for none. */
+  /** Returns the IPv6 address that the endpoint requests, or "". */
   static String of(@Nullable Object endpoint) {
     return JsonTree.text(endpoint, "IPAMConfig", FIELD);
   }

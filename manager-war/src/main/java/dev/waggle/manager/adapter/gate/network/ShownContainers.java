@@ -20,11 +20,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The containers in an engine's answer, with the swarm's names and ids in place of the stand-ins'.
- * They also get their {@link ShownSocket}. The answer streams, and other containers keep their
- * bytes.
+ * Rewrites the containers in an engine's answer to show the swarm's network names and ids, and
+ * applies {@link ShownSocket}. The answer streams; unaffected containers pass byte for byte.
  *
- * @param inLists whether the answer has lists of containers, or is one
+ * @param inLists whether the answer holds lists of containers rather than a single one
  */
 public record ShownContainers(
     KnownNetworks known, Supplier<Optional<SharedSocket>> socket, boolean inLists)
@@ -56,7 +55,7 @@ public record ShownContainers(
     private final Optional<SharedSocket> socket;
     private final boolean inSwarm;
 
-    /** What Docker's tasks show, whose networks are all among their endpoints. */
+    /** The {@code NetworkMode} that Docker shows for tasks, which have only endpoints. */
     private final String modeOfTasks;
 
     Filter(
@@ -142,7 +141,7 @@ public record ShownContainers(
       return JsonTree.object(JsonTree.at(container, "NetworkSettings", "Networks"));
     }
 
-    /** Empty for a standalone container. */
+    /** Returns the container's task id; "" for a standalone container. */
     private static String task(Object container) {
       String listed = JsonTree.text(container, "Labels", TASK);
       return listed.isEmpty() ? JsonTree.text(container, "Config", "Labels", TASK) : listed;

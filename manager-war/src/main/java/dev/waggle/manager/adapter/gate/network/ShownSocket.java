@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a container's links to the node's socket as the mounts that its user asked for. A tool
- * looks for them in its own container, and passes their source on; that is then replaced again.
+ * Shows a container's symlinks to the node's socket as the mounts that its user asked for. Tools
+ * copy these mounts from their own container to new ones, where the gate replaces them again.
  */
 final class ShownSocket {
   private ShownSocket() {}
@@ -36,7 +36,7 @@ final class ShownSocket {
   }
 
   /**
-   * @param place the field that tells where the container has a mount
+   * @param place the name of the field that holds a mount's target
    */
   private static boolean replace(
       Map<String, @Nullable Object> owner,
@@ -45,7 +45,7 @@ final class ShownSocket {
       Map<String, Object> fields,
       SharedSocket socket) {
     List<@Nullable Object> mounts = new ArrayList<>(JsonTree.list(owner.get("Mounts")));
-    // An image can bring the label, and a copy of the container would get what is shown.
+    // An image can fake the label, and a copy of the container would then get the socket.
     if (!mounts.removeIf(
         mount ->
             JsonTree.text(mount, place).equals(SharedSocket.INSIDE)

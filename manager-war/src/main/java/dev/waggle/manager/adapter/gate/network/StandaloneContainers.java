@@ -23,10 +23,10 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The creation of a standalone container: it gets the stand-ins of the swarm's networks, and its
- * addresses there.
+ * Creates a standalone container on swarm networks. Replaces each network by its stand-in on the
+ * engine, and assigns the addresses.
  *
- * @param creation the last handler of such a request; this one needs to see its result
+ * @param creation the request's last handler, which is called from here to see its result
  */
 public record StandaloneContainers(Handler creation) implements Handler {
   @Override
@@ -107,7 +107,7 @@ public record StandaloneContainers(Handler creation) implements Handler {
         JsonTree.object(container.get("NetworkingConfig")).get("EndpointsConfig"));
   }
 
-  /** Names the stand-ins by name, which lasts when the agent has to recreate one. */
+  /** Refers to stand-ins by name, because the id changes when the agent recreates one. */
   private static byte[] rewritten(
       Map<String, @Nullable Object> container,
       Map<String, Place> places,

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A network of the swarm as clients know it.
+ * A swarm network as clients see it. Its stand-in is the engine network that implements it.
  *
- * @param driver empty if it is that of its stand-in
- * @param onEngine the names that its stand-in may have
+ * @param driver empty if it equals the stand-in's driver
+ * @param onEngine the names that the stand-in may have
  */
 public record SwarmNetwork(
     String id,
@@ -50,7 +50,7 @@ public record SwarmNetwork(
         StandInNames.all(network.name(), network.id().value(), network.spec().isIngress()));
   }
 
-  /** What the name of a stand-in says by itself. */
+  /** Returns the network that a stand-in's name encodes, if any. */
   static Optional<SwarmNetwork> marked(String onEngine) {
     return StandInNames.mark(onEngine)
         .map(

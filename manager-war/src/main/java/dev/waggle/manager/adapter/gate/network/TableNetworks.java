@@ -30,9 +30,9 @@ record TableNetworks(NetworkTable table) {
   private static final int PEER_NAME = 12;
 
   /**
-   * Empty if the agent does not answer.
+   * Fetches the agent's table, or an empty one if the agent does not answer.
    *
-   * @param path of {@link AgentSocket}, which says how much of the table is needed
+   * @param path a path of {@link AgentSocket}, which selects how much of the table is sent
    */
   static CompletableFuture<TableNetworks> of(Upstreams upstreams, String path) {
     return upstreams
@@ -46,7 +46,7 @@ record TableNetworks(NetworkTable table) {
   }
 
   /**
-   * Adds what a stand-in does not tell.
+   * Adds the details that the engine's network lacks.
    *
    * @param verbose adds {@code Services}, too
    */
@@ -58,7 +58,7 @@ record TableNetworks(NetworkTable table) {
         .orElseGet(() -> ofLocalDriver(shown));
   }
 
-  /** Its stand-in may have no labels. */
+  /** Takes the labels from the table, because the engine's network may have none. */
   private NetworkInspect ofLocalDriver(NetworkInspect shown) {
     return table.localNetworks().stream()
         .filter(network -> network.key().equals(shown.id()))

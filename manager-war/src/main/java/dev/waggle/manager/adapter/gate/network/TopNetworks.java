@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * {@code Networks} at the top of a service, where docker-py puts them. API 1.44 ignores them.
- * Beside an older engine a client has that version only because Waggle offers it, and must not lose
- * its networks for that. The gate moves them, so that a leader of any release sees them.
+ * Moves a service's top-level {@code Networks}, which docker-py sets and API 1.44 ignores, into the
+ * task template. With an older engine, a client uses 1.44 only because Waggle offers it, and must
+ * not lose its networks. The gate does this so that it works with a leader of any release.
  */
 public final class TopNetworks implements Handler {
   private static final String IGNORED_SINCE = "1.44";
@@ -36,7 +36,7 @@ public final class TopNetworks implements Handler {
             .orElseGet(NextHop.Unchanged::new));
   }
 
-  /** The spec with them in its task template; empty if it is to stay as it is. */
+  /** Returns the spec with the networks in its task template; empty if nothing changes. */
   private static Optional<byte[]> moved(byte[] body) {
     ServiceSpec spec;
     try {

@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Date;
 
 /**
- * Writes answers. It is told which request is being answered, instead of counting requests as
- * Netty's server codec does, which an interim 100 puts out of step.
+ * Encodes responses. It is given the method of the current request, because Netty's server codec
+ * counts requests, and an interim 100 response breaks that count.
  */
 final class AnswerEncoder extends HttpResponseEncoder {
   private HttpMethod answering = HttpMethod.GET;

@@ -27,7 +27,7 @@ final class AnswerRelay {
 
   /** How the relay reports to its exchange. */
   interface Progress {
-    /** Whether this connection may stop being HTTP: it is the engine's, the request is whole. */
+    /** Whether a tunnel is allowed: the target is an engine, and the request is complete. */
     boolean mayTunnel();
 
     void started();
@@ -51,7 +51,7 @@ final class AnswerRelay {
   private boolean closesFront;
 
   /**
-   * @param toManager whether another manager asks, which is told more than a client
+   * @param toManager whether the caller is a forwarding manager, which gets internal headers
    */
   AnswerRelay(FrontHandler front, HttpRequest request, Progress progress, boolean toManager) {
     this.front = front;
@@ -62,7 +62,7 @@ final class AnswerRelay {
         !HttpUtil.isKeepAlive(request) || request.protocolVersion().equals(HttpVersion.HTTP_1_0);
   }
 
-  /** Whether the client has seen a byte of it, so that no other answer can be given. */
+  /** Whether the answer has begun, so that no other answer can be sent. */
   boolean isStarted() {
     return started;
   }
@@ -75,7 +75,7 @@ final class AnswerRelay {
     return closesFront;
   }
 
-  /** Gives the gate's own answer. */
+  /** Writes an answer that the gate itself produced. */
   void write(DockerAnswer answer, boolean close) {
     closesFront |= close;
     HttpResponse response = answer.response();
@@ -92,7 +92,7 @@ final class AnswerRelay {
         head, !request.protocolVersion().equals(HttpVersion.HTTP_1_0));
   }
 
-  /** Takes a part; gives the write that the next read waits for, if there is one. */
+  /** Relays a part. Returns the write that the next read must wait for, if any. */
   @Nullable ChannelFuture part(HttpObject part) {
     if (part instanceof HttpResponse response) {
       return head(response);

@@ -13,7 +13,7 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a request's body is let in to the server: how it is framed and how large it gets. */
+/** Admits a request's body to the server: checks its framing, its size and the memory budget. */
 final class BodyAdmission {
   private final HttpRequest request;
   private final BodyBudget budget;
@@ -38,7 +38,8 @@ final class BodyAdmission {
   }
 
   /**
-   * @param sender whose share of the budget it takes; empty if the budget has no shares
+   * @param sender the key of the share that the body is charged to; empty if the budget has no
+   *     shares
    */
   private record Terms(BodyBudget budget, String sender, long limit) {}
 
@@ -60,7 +61,7 @@ final class BodyAdmission {
     return declared <= 0 && !request.headers().contains(HttpHeaderNames.TRANSFER_ENCODING);
   }
 
-  /** Why nobody could say for sure where the body ends; empty if everybody can. */
+  /** Returns why the end of the body is ambiguous; empty if the framing is valid. */
   Optional<String> framingFault() {
     List<String> encodings = request.headers().getAll(HttpHeaderNames.TRANSFER_ENCODING);
     if (encodings.isEmpty()) {
@@ -75,9 +76,9 @@ final class BodyAdmission {
   }
 
   /**
-   * Takes the whole body out of the budget if the request says how long it is. The word of a
-   * stranger, a worker or a person takes nothing from anybody: of theirs counts what has come. Nor
-   * does a small body take any, so that large ones that do not end hold up no heartbeat.
+   * Reserves the declared length in the budget, or returns a refusal. Workers, console users and
+   * unauthenticated callers are charged only for bytes received, so a false length blocks nobody.
+   * Small bodies are free, so that stalled large ones cannot block heartbeats.
    */
   Optional<DockerAnswer> refuseDeclared() {
     Optional<DockerAnswer> badType =
@@ -90,7 +91,7 @@ final class BodyAdmission {
         : refuse(declared);
   }
 
-  /** Takes a part that {@link #refuseDeclared} did not take already. */
+  /** Charges a part that {@link #refuseDeclared} did not reserve, or returns a refusal. */
   Optional<DockerAnswer> refusePart(int bytes) {
     return countsArrived ? refuse(bytes) : Optional.empty();
   }

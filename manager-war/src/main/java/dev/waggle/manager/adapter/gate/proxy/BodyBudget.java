@@ -22,7 +22,7 @@ final class BodyBudget {
     this.share = share;
   }
 
-  /** Takes so many bytes, or none and says false. */
+  /** Reserves the bytes. Returns false, and reserves none, if they exceed the budget. */
   synchronized boolean take(String sender, long bytes) {
     if (bytes > free || taken.getOrDefault(sender, 0L) + bytes > share) {
       return false;

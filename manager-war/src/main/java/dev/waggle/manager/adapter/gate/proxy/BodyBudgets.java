@@ -3,10 +3,10 @@ package dev.waggle.manager.adapter.gate.proxy;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 
 /**
- * The budget of bodies for each kind of caller, so that none takes from another.
+ * One body budget for each kind of caller, so that none can starve another.
  *
- * @param trusted of the API socket, clients and managers
- * @param viewers of viewers and operators
+ * @param trusted for the API socket, remote clients and managers
+ * @param viewers for the console's viewers and operators
  */
 record BodyBudgets(
     BodyBudget trusted,

@@ -82,7 +82,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     }
   }
 
-  /** Not even a read is sent again. */
+  /** Sends the request without retries, even if it is a read. */
   void askOnce(Target target) {
     tries = Tries.once();
     ask(target);
@@ -240,14 +240,14 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
         : answer.part(part);
   }
 
-  /** The page with which a server refuses requests while it stops an application. */
+  /** Whether this is the HTML page that a server sends while it stops an application. */
   private static boolean isServersOwnRefusal(HttpObject part) {
     return part instanceof HttpResponse head
         && head.status().code() == 503
         && head.headers().get(HttpHeaderNames.CONTENT_TYPE, "").startsWith("text/html");
   }
 
-  /** Asks the next leader, or answers with what is known if the time is over. */
+  /** Retries at the next leader, or reports an unknown outcome. False if it did neither. */
   private boolean askNextLeader(LeaderSearch among, boolean missedBody) {
     if (!outgoing.isKept()) {
       return false;
@@ -263,7 +263,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     return false;
   }
 
-  /** The back connection broke. */
+  /** Handles a broken backend connection. */
   @Override
   public void failed(Throwable cause) {
     if (exchange.isFinished() || (filtered != null && filtered.isWhole())) {
@@ -285,7 +285,7 @@ final class Delivery implements LeaderSearch.Asker, BackHandler.Receiver {
     }
   }
 
-  /** The request is to be sent again, on another connection. */
+  /** Prepares the request for a retry on another connection. */
   private void takeBack() {
     drop();
     body.rewind();

@@ -32,9 +32,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Exchange implements AnswerRelay.Progress, ClientConnection {
   /**
-   * What the parts of an exchange know from the start.
+   * The request and its context, shared by the parts of an exchange.
    *
-   * @param dialect taken once: the request must get the version for which it was translated
+   * @param dialect read once, so that the request is sent in the version it was translated for
    */
   record Asked(
       FrontHandler front,
@@ -78,7 +78,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
     return finished;
   }
 
-  /** Called when the request's head is there and, if it has no body, its end. */
+  /** Called after the request's head has arrived or, if it has no body, after its end. */
   void start() {
     routing.start();
   }
@@ -87,14 +87,14 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
     return request.method();
   }
 
-  /** Notes the status of its answer for the metrics. */
+  /** Records the answer's status in the metrics. */
   void count(int status) {
     context
         .requests()
         .answered(routing.api(), method().name(), status, System.nanoTime() - beganNanos);
   }
 
-  /** From here on the answer depends neither on the server nor on who leads. */
+  /** Lets the responder write the answer, independently of the server and the leader. */
   void respondWith(Responder own) {
     responder = own;
     own.start();
@@ -216,7 +216,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
     front.answered(answer.closesFront() || !body.hasEnded());
   }
 
-  /** The client left. */
+  /** Called when the client has disconnected. */
   void gone() {
     if (!finished) {
       finish();
@@ -228,7 +228,7 @@ final class Exchange implements AnswerRelay.Progress, ClientConnection {
     delivery.failed(cause);
   }
 
-  /** Frees all that it holds but the connections. */
+  /** Releases all resources except the connections. */
   void finish() {
     finished = true;
     if (responder != null) {

@@ -34,12 +34,12 @@ final class FilteredBody {
     this.exchange = exchange;
   }
 
-  /** Whether its last part has come, so that the engine may close the connection. */
+  /** Whether the last part has arrived, so that the engine may close the connection. */
   boolean isWhole() {
     return whole;
   }
 
-  /** Takes a part over; gives the write that the next read waits for. */
+  /** Filters and releases a part. Returns the write that the next read must wait for. */
   ChannelFuture part(HttpContent content) {
     byte[] bytes = ByteBufUtil.getBytes(content.content());
     content.release();

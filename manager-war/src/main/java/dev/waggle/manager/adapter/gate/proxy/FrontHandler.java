@@ -37,9 +37,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client connection: its requests in order, one under way at a time. After a request's end it
- * goes on reading, because only so a client that leaves is noticed; what comes early the decoder
- * holds, also while the client does not take its answers.
+ * Serves one client connection's requests in order, one at a time. It keeps reading after a
+ * request's end, to notice a disconnect. The decoder buffers pipelined requests, also while the
+ * client does not read its answers.
  */
 public final class FrontHandler extends ChannelInboundHandlerAdapter {
   private final GateContext gate;
@@ -81,7 +81,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** A stream must not outlast the rights of its manager, or of the origin that it is for. */
+  /** Resets a stream once its manager or its original caller has lost the right to read it. */
   private void cutIfExpired() {
     if (current != null && channel().isOpen() && current.routing().isExpiredRead()) {
       ClientGuard.cut(channel());
@@ -89,9 +89,9 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Serves HTTP on a connection whose requests each prove who sends them.
+   * Serves HTTP on a connection where each request is authenticated separately.
    *
-   * @param sender tells that from a request's head
+   * @param sender authenticates a request by its head
    * @param answers gets each part of an answer before it is encoded
    */
   public static void install(
@@ -128,7 +128,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     return peer;
   }
 
-  /** Whether its client is one of this machine, by the local socket. */
+  /** Whether the client is connected through the local socket. */
   boolean isLocal() {
     return peer.isEmpty();
   }
@@ -137,7 +137,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     return back;
   }
 
-  /** Keeps this back connection for the next request and closes the one kept before. */
+  /** Keeps this backend connection for the next request and closes the one kept before. */
   void keep(@Nullable BackHandler newBack) {
     if (back != null && back != newBack) {
       back.close();
@@ -177,7 +177,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
 
   @Override
   public void channelRead(ChannelHandlerContext context, Object msg) {
-    // A handshake in a crowd may complete after its client has left.
+    // A queued TLS handshake may complete after its client has disconnected.
     if (closing || (!isLocal() && !context.channel().isOpen())) {
       ReferenceCountUtil.release(msg);
     } else {
@@ -213,7 +213,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
       linger();
     } else if (HttpUtil.getContentLength(request, 0L) == 0
         && !HttpUtil.isTransferEncodingChunked(request)) {
-      // Its end is the next thing that the decoder hands over.
+      // The decoder emits the request's end next.
       withoutBody = request;
     } else {
       current = new Exchange(this, gate, request, callerNow(request));
@@ -221,12 +221,12 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Asked for each request: a connection may stand longer than its node is a manager. */
+  /** Rechecks the caller for each request: a connection may outlast its node's manager role. */
   private Caller callerNow(HttpRequest request) {
     Trust trust = gate.trust();
     Caller listed = KeyGuard.checked(channel(), sender.apply(request), trust.certificates());
     if (caller instanceof Caller.Barred || listed instanceof Caller.Unlisted) {
-      HttpUtil.setKeepAlive(request, false); // its next connection is judged anew
+      HttpUtil.setKeepAlive(request, false); // make the caller authenticate again
     }
     Caller known =
         KeyGuard.stamped(
@@ -268,7 +268,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** The request under way has its whole answer. */
+  /** Called when the current request's answer is complete. */
   void answered(boolean close) {
     Exchange done = current;
     current = null;
@@ -282,11 +282,11 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
       return;
     }
     flush();
-    // Not from within the back connection's read: its own turn must end first.
+    // Defer, so that the backend connection's read returns first.
     loop().execute(this::next);
   }
 
-  /** Goes on to the next request, unless the client leaves its answers to lie here. */
+  /** Starts the next request, unless the client is not reading its answers. */
   private void next() {
     ChannelHandlerContext before = channel().pipeline().context(headTimeout);
     if (closing || current != null || before == null || !channel().isWritable()) {
@@ -305,10 +305,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     loop().execute(this::next);
   }
 
-  /**
-   * Closes so that the answer arrives: with bytes of the client unread, the kernel would tell it of
-   * a broken connection instead.
-   */
+  /** Drains input before closing. Unread input would cause a reset, which loses the answer. */
   private void linger() {
     takeNoMore();
     flush();
@@ -320,7 +317,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     ctx().read();
   }
 
-  /** What still comes is thrown away as the bytes that it is. */
+  /** Discards all further input without decoding it. */
   private void takeNoMore() {
     closing = true;
     if (channel().pipeline().context(decoder) != null) {
@@ -328,7 +325,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Stops being HTTP, but for what the client has sent already: {@link #handOver}. */
+  /** Replaces HTTP by the tunnel. The decoder stays until {@link #handOver}. */
   void become(ChannelHandler tunnel) {
     current = null;
     back = null;
@@ -338,7 +335,7 @@ public final class FrontHandler extends ChannelInboundHandlerAdapter {
     channel().pipeline().remove(encoder);
   }
 
-  /** What the decoder still holds goes to the tunnel, whose other end takes bytes by now. */
+  /** Passes the decoder's buffered bytes to the tunnel, whose other end must be ready. */
   void handOver() {
     channel().pipeline().remove(decoder);
   }

@@ -5,7 +5,7 @@ import dev.waggle.manager.adapter.gate.handler.HandlerTable;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.upstream.Backends;
 
-/** What all connections of one gate share. */
+/** The state that all connections of one gate share. */
 public record GateContext(
     GateLimits limits,
     Trust trust,
@@ -18,7 +18,7 @@ public record GateContext(
     this(limits, trust, backends, handlers, BodyBudgets.of(limits), new RequestCounts());
   }
 
-  /** The same for a listener whose strangers take nothing from those who want to join. */
+  /** Returns a copy with its own budget for unauthenticated bodies, which cannot block joins. */
   public GateContext withOwnStrangers() {
     return new GateContext(limits, trust, backends, handlers, bodies.withOwnStrangers(), requests);
   }

@@ -25,13 +25,13 @@ final class HeadTimeout extends ChannelInboundHandlerAdapter {
     ctx.fireChannelRead(bytes);
   }
 
-  /** A head is complete: what comes now is its body. */
+  /** Stops the timer, because the head is complete. */
   void headComplete() {
     awaitingHead = false;
     stop();
   }
 
-  /** The request is done with; {@code begun} says whether bytes of the next have come already. */
+  /** Awaits the next head. {@code begun} says whether some of its bytes have arrived. */
   void awaitHead(ChannelHandlerContext ctx, boolean begun) {
     awaitingHead = true;
     if (begun) {

@@ -11,7 +11,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
  * short it is.
  */
 final class HeaderLimit extends DefaultHttpHeaders {
-  /** The server behind takes 100, of which the gate writes some. */
+  /** The application server accepts 100 header lines, and the gate adds some. */
   static final int MOST = 80;
 
   static final HttpHeadersFactory FACTORY =
@@ -33,7 +33,7 @@ final class HeaderLimit extends DefaultHttpHeaders {
         DefaultHttpHeadersFactory.headersFactory().getValueValidator());
   }
 
-  /** The decoder's way to add a line. */
+  /** The decoder adds every line through this overload. */
   @Override
   public HttpHeaders add(CharSequence name, Object value) {
     if (size() >= MOST) {

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request's body as the client sends it: gathered within its limits, or read as fast as the back
- * connection takes it. Touched by the client connection's event loop only.
+ * A request's body as the client sends it: buffered within its limits, or streamed as fast as the
+ * backend accepts it. Confined to the client connection's event loop.
  */
 final class IncomingBody {
   private static final Set<HttpMethod> WITHOUT_BODY =
@@ -65,18 +65,18 @@ final class IncomingBody {
     return ended;
   }
 
-  /** Unless it is gathered it streams to an engine, so that the gate never holds much of it. */
+  /** Lifts the size limit for a body that streams to an engine. {@link #gather} restores it. */
   void allowAnySize() {
     unlimited = true;
   }
 
   /**
-   * Runs the action when all of it is here, or refuses the request. So a slow client ties up no
-   * thread of the server or the leader, and one that leaves half-way is nothing to them.
+   * Buffers the whole body and then runs the action, or refuses the request. So a slow client ties
+   * up no thread of the server or the leader, and an aborted request never reaches them.
    */
   void gather(Runnable action) {
     if (gathering) {
-      action.run(); // an earlier handler has waited for it
+      action.run(); // an earlier handler has buffered the body
       return;
     }
     gathering = true;
@@ -99,7 +99,7 @@ final class IncomingBody {
     }
   }
 
-  /** Only as long as nobody has got the request: afterwards it may be carried out. */
+  /** Times the request out, unless it was passed on and may be carried out. */
   private void giveUp() {
     if (whenWhole != null) {
       exchange.refuse(408, "timed out reading the request body: send the request again");
@@ -126,7 +126,7 @@ final class IncomingBody {
     }
   }
 
-  /** Puts these bytes in the place of a body that has been gathered. */
+  /** Replaces a buffered body. */
   void replace(byte[] whole) {
     outgoing.replace(whole);
     if (HttpUtil.isContentLengthSet(request)) {
@@ -146,7 +146,6 @@ final class IncomingBody {
     }
   }
 
-  /** Takes a part of the request's body. */
   void part(HttpContent part) {
     boolean malformed = part.decoderResult().isFailure();
     if (part instanceof LastHttpContent && !malformed) {
@@ -177,11 +176,11 @@ final class IncomingBody {
     }
   }
 
-  /** Sends what came and reads more of the body once it is on its way. */
+  /** Flushes the received parts, and reads more once they are written. */
   void flushAndRead() {
     BackHandler to = back;
     if (to == null) {
-      // Nobody takes the body yet: the rest waits in the kernel.
+      // No backend yet: unless the body is being buffered, the rest waits in the kernel.
       paused = whenWhole == null;
       if (!paused) {
         front.readBody(exchange);
@@ -196,7 +195,7 @@ final class IncomingBody {
     }
     written.addListener(
         done -> {
-          // The other side may refuse the rest and still answer: read on, throw away.
+          // The backend may refuse the rest and still answer: keep reading and discard it.
           unwanted |= !done.isSuccess() && back == to;
           front.readBody(exchange);
         });
@@ -208,7 +207,7 @@ final class IncomingBody {
     }
   }
 
-  /** Sends what has come behind the request's head, and the rest as it comes. */
+  /** Sends the parts received so far, and later ones as they arrive. */
   void sendTo(BackHandler to) {
     back = to;
     outgoing.sendTo(to);
@@ -218,12 +217,12 @@ final class IncomingBody {
     }
   }
 
-  /** The back connection is given up. */
+  /** Forgets the backend connection. */
   void detach() {
     back = null;
   }
 
-  /** All of it is to be sent again. */
+  /** Prepares to send the whole body again. */
   void rewind() {
     unwanted = false;
     outgoing.rewind();

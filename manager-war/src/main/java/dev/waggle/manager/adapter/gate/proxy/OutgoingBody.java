@@ -14,9 +14,8 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of a request's body on their way. Of a request that may have to be sent a second time
- * all parts are kept until its end; {@link BodyAdmission} bounds what that can be. Touched by the
- * exchange's event loop only.
+ * The parts of a request's body, queued for the backend. If the request may be retried, sent parts
+ * are kept, within {@link BodyAdmission}'s limit. Confined to the exchange's event loop.
  */
 final class OutgoingBody {
   private final Deque<HttpContent> unsent = new ArrayDeque<>();
@@ -25,7 +24,7 @@ final class OutgoingBody {
   private boolean kept;
   private @Nullable ChannelFuture lastWrite;
 
-  /** From now on what is sent is kept for {@link #rewind}; to be called before the first send. */
+  /** Keeps sent parts for {@link #rewind}. Call it before the first send. */
   void keep() {
     kept = true;
   }
@@ -34,15 +33,12 @@ final class OutgoingBody {
     return kept;
   }
 
-  /**
-   * From now on what comes is put together until the last part is here: as parts of a few bytes it
-   * would take many times its size.
-   */
+  /** Merges further parts into one buffer: tiny parts would take many times their size. */
   void gather(ByteBufAllocator allocator) {
     gathered = allocator.buffer();
   }
 
-  /** Takes the part over. */
+  /** Queues the part and takes ownership of it. */
   void add(HttpContent part) {
     ByteBuf bytes = gathered;
     if (bytes == null) {
@@ -69,13 +65,13 @@ final class OutgoingBody {
     return bytes;
   }
 
-  /** Puts these bytes in the place of a whole body of which nothing was sent. */
+  /** Replaces the body, which must be complete and unsent. */
   void replace(byte[] bytes) {
     release();
     unsent.add(new DefaultLastHttpContent(Unpooled.wrappedBuffer(bytes)));
   }
 
-  /** Writes all that came, without a flush. */
+  /** Writes all queued parts, without a flush. */
   void sendTo(BackHandler to) {
     while (!unsent.isEmpty()) {
       HttpContent part = unsent.remove();
@@ -91,7 +87,7 @@ final class OutgoingBody {
     return lastWrite;
   }
 
-  /** The whole body is to be sent again, on another connection. */
+  /** Queues the whole body again, for a retry on another connection. */
   void rewind() {
     if (!kept) {
       throw new AssertionError("a body that is not kept cannot be sent again");

@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** The counts and times of a gate's answers. No client chooses a label. Shared by all threads. */
+/** The gate's request metrics. Label values are bounded, whatever clients send. Thread-safe. */
 public final class RequestCounts {
   private static final Set<String> METHODS = Set.of("GET", "HEAD", "POST", "PUT", "DELETE");
 
-  /** Whose request it is. */
+  /** The API that a request belongs to. */
   enum Api {
     SWARM,
     ENGINE,

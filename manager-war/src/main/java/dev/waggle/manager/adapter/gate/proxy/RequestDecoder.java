@@ -9,9 +9,8 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.util.List;
 
 /**
- * Reads requests within the gate's limits, one at a time, and refuses bodies that could end in two
- * places. What comes behind a request waits as the bytes that it is: as objects it would take many
- * times that.
+ * Decodes requests within the gate's limits, one at a time, and refuses ambiguous body framing.
+ * Pipelined requests stay undecoded, because objects would take many times the memory.
  */
 final class RequestDecoder extends HttpRequestDecoder {
   /** Go's limit, and so Docker's: clients put long lists into the request line. */
@@ -33,7 +32,7 @@ final class RequestDecoder extends HttpRequestDecoder {
             .setUseRfc9112TransferEncoding(true));
   }
 
-  /** With the limits for that caller: who may ask for the swarm's objects may name many. */
+  /** Returns a decoder for the caller. Operators and managers may send long lists of names. */
   static RequestDecoder of(Caller caller) {
     return caller.isOperator() || caller.isManager()
         ? new RequestDecoder(TRUSTED_BYTES, TRUSTED_BYTES)
@@ -52,19 +51,19 @@ final class RequestDecoder extends HttpRequestDecoder {
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
     if (whole) {
-      // The decoder would read on by itself, since it has made nothing of what came.
+      // The superclass would read more by itself, because nothing was decoded.
       ctx.fireChannelReadComplete();
     } else {
       super.channelReadComplete(ctx);
     }
   }
 
-  /** Whether something has come that waits for {@link #next}. */
+  /** Whether bytes of a pipelined request are waiting for {@link #next}. */
   boolean holdsNext() {
     return whole && actualReadableBytes() > 0;
   }
 
-  /** The next request may be read; what has come of it already is, with the next bytes or none. */
+  /** Allows the next request. Buffered bytes are decoded at the next read, even an empty one. */
   void next() {
     whole = false;
   }

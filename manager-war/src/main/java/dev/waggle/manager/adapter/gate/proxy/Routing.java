@@ -35,8 +35,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of one request: its {@link Route}, then its handlers, until the gate has answered it or
- * {@link Delivery} takes it to a target. Touched by the client connection's event loop only.
+ * Routes one request: finds its {@link Route}, then runs its handlers, until the gate has answered
+ * it or {@link Delivery} takes it to a target. Touched by the client connection's event loop only.
  */
 final class Routing implements HandlerChain.Client {
   private static final Logger LOG = System.getLogger(Routing.class.getName());
@@ -88,8 +88,8 @@ final class Routing implements HandlerChain.Client {
   }
 
   /**
-   * Without a leader this manager's state may be of any age. A healthy node must not be told to
-   * leave on its word: it may be the last manager that has the data.
+   * Without a leader this manager's state may be stale. It must not tell a healthy node to leave
+   * the swarm: that node may be the last manager that has the data.
    */
   private String reason(Route.Refused refused) {
     LeaderView leaders = backends.leaders();
@@ -115,7 +115,7 @@ final class Routing implements HandlerChain.Client {
     follow(handlers.run(this), route);
   }
 
-  /** Whether a manager reads what it may read no longer. A write keeps its answer. */
+  /** Whether a manager's running read has lost its authorization. Writes are never cut off. */
   boolean isExpiredRead() {
     return request.method().equals(HttpMethod.GET)
         && OriginGuard.expired(asked.caller(), request, asked.context().trust()).isPresent();
@@ -208,7 +208,7 @@ final class Routing implements HandlerChain.Client {
 
   private void sendToManager(Route route) {
     body.dropIfMeaningless();
-    // Again, because the body may have taken longer than the caller's rights.
+    // Check again: the caller's rights may have expired while the body was arriving.
     Trust trust = asked.context().trust();
     Optional<Route.Refused> expired = OriginGuard.expired(asked.caller(), request, trust);
     if (asked.caller() instanceof Caller.Person person && !trust.people().holds(person)) {

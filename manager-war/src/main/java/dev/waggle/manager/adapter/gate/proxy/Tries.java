@@ -5,9 +5,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * How often a request may be sent when the connection breaks before the answer. A write is sent
- * again only with an id by which the leader knows it again. Touched by the exchange's event loop
- * only.
+ * The retries left for a request whose connection breaks before the answer. A write is retried only
+ * with an id by which the leader deduplicates it. Confined to the exchange's event loop.
  */
 final class Tries {
   private static final int AGAIN = 3;
@@ -24,12 +23,12 @@ final class Tries {
     return new Tries(0, Optional.empty());
   }
 
-  /** It changes nothing, so that asking twice is the same as asking once. */
+  /** Allows one retry, because a read is idempotent. */
   static Tries ofRead() {
     return new Tries(1, Optional.empty());
   }
 
-  /** The same, where a leader that is being stopped may break off more than once. */
+  /** Allows several retries: a leader that is stopping may drop more than one connection. */
   static Tries ofReadAtLeader() {
     return new Tries(AGAIN, Optional.empty());
   }
@@ -38,17 +37,17 @@ final class Tries {
     return new Tries(AGAIN, Optional.of(new ForwardedRequest(UUID.randomUUID().toString(), false)));
   }
 
-  /** How the leader knows the request again. */
+  /** Returns the id by which the leader deduplicates the request. */
   Optional<ForwardedRequest> forwarded() {
     return forwarded;
   }
 
-  /** Whether it may have been carried out though no answer came. */
+  /** Whether an earlier attempt of the write may have been carried out. */
   boolean isUncertain() {
     return forwarded.filter(ForwardedRequest::repeated).isPresent();
   }
 
-  /** The connection broke before the answer; says whether the request may be sent again. */
+  /** Records a broken connection. Returns whether the request may be retried. */
   boolean brokeOff() {
     forwarded = forwarded.map(ForwardedRequest::again);
     return left-- > 0;

@@ -19,9 +19,9 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a connection that stopped being HTTP: bytes from its channel go to the other
- * one, read no faster than the other takes them. The end of input here ends the output there and
- * nothing else: {@code docker run -i} sends its last byte long before it has read the first.
+ * One direction of a hijacked connection: copies bytes to the other channel, with backpressure. End
+ * of input only half-closes the other channel, because {@code docker run -i} may send its last byte
+ * long before it reads the first.
  */
 final class Tunnel extends ChannelInboundHandlerAdapter {
   private static final Duration LINGER = Duration.ofSeconds(5);
@@ -86,9 +86,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
         });
   }
 
-  /**
-   * The other side takes no more; what it still has to say is on its way in the other direction.
-   */
+  /** Discards input after a failed write. Closes only if the opposite direction has finished. */
   private void refusedThere(ChannelHandlerContext ctx) {
     refused = true;
     if (opposite != null && !opposite.finished) {
@@ -101,7 +99,7 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
     }
   }
 
-  // Closed with input unread, the client's end would break before it has read the output.
+  // Closing with unread input would reset the client before it has read the output.
   private void closeLater(Channel client) {
     Tunnel input = toClient ? opposite : this;
     Deadline.closes(
@@ -153,14 +151,14 @@ final class Tunnel extends ChannelInboundHandlerAdapter {
       flushed.addListener(done -> endOutput(client));
       flushed.addListener(done -> closeLater(there));
     } else if (hasTls(ctx.channel())) {
-      there.close(); // what a revoked client has sent must not wait for the process to read it
+      there.close(); // drop the pending input of a client that may be revoked
     } else {
       flushed.addListener(ChannelFutureListener.CLOSE);
     }
     ctx.fireChannelInactive();
   }
 
-  /** TLS has its own word for it, without which the end looks like a broken connection. */
+  /** Half-closes. TLS needs a close_notify first, or the end looks like a broken connection. */
   private static void endOutput(DuplexChannel channel) {
     SslHandler tls = channel.pipeline().get(SslHandler.class);
     if (tls == null) {

@@ -1,6 +1,4 @@
-/**
- * The way of one request and its answer: bodies, limits, retries, tunnels. It knows no Docker path.
- */
+/** Proxies a request and its answer: bodies, limits, retries, tunnels. Knows no Docker path. */
 @NullMarked
 package dev.waggle.manager.adapter.gate.proxy;
 

@@ -15,13 +15,13 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client connection's one connection to the server, the engine or the leader: it carries one
- * exchange at a time. Touched by the client connection's event loop only.
+ * A backend connection: to the server, the engine or the leader. A client connection has one, which
+ * carries one exchange at a time. Confined to the client connection's event loop.
  */
 public final class BackHandler extends ChannelInboundHandlerAdapter {
-  /** Who gets the answer. */
+  /** Receives the answer. */
   public interface Receiver {
-    /** Takes a part over; gives the write that the next read waits for, if there is one. */
+    /** Takes ownership of a part. Returns the write that the next read waits for, if any. */
     @Nullable ChannelFuture answer(HttpObject part);
 
     /** The connection broke. */
@@ -47,7 +47,7 @@ public final class BackHandler extends ChannelInboundHandlerAdapter {
     return target;
   }
 
-  /** Says as which node this connection authenticated itself to the leader. */
+  /** Records the node id with which this connection authenticated to the leader. */
   void identity(String nodeId) {
     ownNodeId = nodeId;
   }
@@ -72,10 +72,10 @@ public final class BackHandler extends ChannelInboundHandlerAdapter {
     return channel;
   }
 
-  /** Sends a request's head; the answer goes to the exchange until it says {@link #release}. */
+  /** Sends a request's head. The receiver gets the answer until {@link #release} is called. */
   public void begin(Receiver newExchange, HttpRequest head) {
     exchange = newExchange;
-    // The last client may have left without its answer: nothing waits for that.
+    // Do not wait for a write to the previous client, which may have disconnected.
     lastAnswerWrite = null;
     channel().write(head);
     channel().read();
@@ -99,7 +99,7 @@ public final class BackHandler extends ChannelInboundHandlerAdapter {
     channel().close();
   }
 
-  /** Stops being HTTP: what the codec still holds goes to the tunnel. */
+  /** Replaces HTTP by the tunnel, which gets the bytes that the codec has buffered. */
   public void become(ChannelHandler tunnel) {
     exchange = null;
     channel().pipeline().addLast(tunnel);
@@ -115,7 +115,7 @@ public final class BackHandler extends ChannelInboundHandlerAdapter {
   public void channelRead(ChannelHandlerContext ctx, Object msg) {
     Receiver current = exchange;
     if (current == null) {
-      // Nobody asked: the other side is out of step, and so would be the next answer.
+      // Unsolicited data: the next answer would not match its request either.
       ReferenceCountUtil.release(msg);
       ctx.close();
       return;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What the gate forwards to: this node's server, the leader and the host's engine.
+ * The gate's backends: this node's server, the leader and the host's engine.
  *
  * @param swarm the id of this node's swarm; empty outside of one
  */

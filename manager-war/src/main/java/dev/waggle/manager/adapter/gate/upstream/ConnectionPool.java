@@ -9,15 +9,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections to this node's server and to the leader whose clients, of the local socket, have
- * left. Most clients send one request. For the server a connection is as much work as an answer,
- * and a TLS handshake with the leader many times that. Each event loop has its own, a few: what it
- * does not take is closed. To be called on an event loop of the gate.
+ * Pools the connections to the server and the leader that local clients leave behind. Most clients
+ * send one request. A new connection costs the server as much as an answer, and a TLS handshake
+ * many times that. Each event loop keeps a few and closes the rest. Call it only on an event loop
+ * of the gate.
  */
 public final class ConnectionPool {
   private static final int MOST = 4;
 
-  /** The leader checks the key of each connection once a second, also of an idle one. */
+  /** The idle timeout: the leader rechecks every connection once a second, even an idle one. */
   private static final long AT_LEADER_SECONDS = 60;
 
   private record Idle(BackHandler back, @Nullable Future<?> expiry) {}
@@ -40,7 +40,7 @@ public final class ConnectionPool {
     this.isOutdated = isOutdated;
   }
 
-  /** Takes over a connection of which the client connection knows no more. */
+  /** Pools or closes a connection that its client no longer uses. */
   public void add(BackHandler back) {
     Deque<Idle> mine = of(back.target());
     if (mine == null || !back.isIdle() || mine.size() >= MOST) {
@@ -59,7 +59,7 @@ public final class ConnectionPool {
     return back.channel().eventLoop().schedule(close, AT_LEADER_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** The one that was used last: the other end has not closed it, as far as is known. */
+  /** Takes the most recently used open connection to the target; null if there is none. */
   public @Nullable BackHandler take(Target target) {
     Deque<Idle> mine = of(target);
     while (mine != null && !mine.isEmpty()) {

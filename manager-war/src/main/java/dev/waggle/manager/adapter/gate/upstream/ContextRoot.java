@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The gate's end of a connection to a server that has other applications. Requests go below the
- * manager's context root. What the server or another application answers in the manager's place
- * never reaches the client. Touched by the connection's event loop only.
+ * manager's context root. A response that does not come from the manager is replaced by an error.
+ * Touched by the connection's event loop only.
  */
 final class ContextRoot extends ChannelDuplexHandler {
   /** Servers close an idle connection after 30 s or more, and a write in that moment would fail. */

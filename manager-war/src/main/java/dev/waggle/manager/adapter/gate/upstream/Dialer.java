@@ -29,7 +29,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
-/** Opens back connections, on the event loop of the client connection that needs them. */
+/** Opens backend connections, on the event loop of the client connection that needs them. */
 public final class Dialer {
   private static final int NEAR_CONNECT_MILLIS = 5_000;
   private static final int LEADER_CONNECT_MILLIS = 1_500;
@@ -45,7 +45,7 @@ public final class Dialer {
     this.clientTls = clientTls;
   }
 
-  /** A connection that is ready for a request; a leader has proved by then that it is the one. */
+  /** Connects to the target. For a leader, also verifies the identity in its certificate. */
   public Future<BackHandler> dial(Target target, EventLoop loop) {
     Promise<BackHandler> ready = loop.newPromise();
     if (target instanceof Target.Leader leader) {
@@ -56,7 +56,7 @@ public final class Dialer {
     return ready;
   }
 
-  /** Whether it shows a certificate that this node has replaced, whose root may be about to go. */
+  /** Whether the connection uses a replaced certificate, whose root CA may be rotated out. */
   public boolean isOutdated(BackHandler back) {
     SSLContext used = back.channel().attr(DIALED_WITH).get();
     return used != null && !clientTls.get().equals(Optional.of(used));

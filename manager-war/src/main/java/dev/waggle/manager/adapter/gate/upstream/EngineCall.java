@@ -17,16 +17,16 @@ import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** A small request to the host's engine for no client, on a connection of its own. */
+/** A small request of the gate itself to the host's engine, on its own connection. */
 record EngineCall(EventLoop loop, Path engine) {
   private static final int MOST_BYTES = 1 << 20;
 
   /**
-   * Tells one of the two once, on the event loop.
+   * Sends the request, and calls exactly one of the callbacks on the event loop.
    *
-   * @param limitSeconds for which the engine may be silent
-   * @param answered may read the response until it returns
-   * @param failed told why there is none
+   * @param limitSeconds the read timeout
+   * @param answered gets the response, which is valid only during the call
+   * @param failed gets the reason for a failure
    */
   void send(
       FullHttpRequest request,

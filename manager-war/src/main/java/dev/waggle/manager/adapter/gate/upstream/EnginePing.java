@@ -25,7 +25,7 @@ public final class EnginePing implements EngineVersions {
   /** Engines before 29 serve all old versions that Waggle does. */
   private static final String DROPS_OLD_VERSIONS = "1.52";
 
-  /** An engine that comes up refuses new clients until its version is known here. */
+  /** Short, because a restarted engine refuses newer clients until its version is known here. */
   private static final long RETRY_MILLIS = 250;
 
   private final EngineAddress engine;
@@ -54,7 +54,7 @@ public final class EnginePing implements EngineVersions {
     return builder;
   }
 
-  /** Begins to ask; the stage completes when the engine has answered once or did not. */
+  /** Starts polling. The stage completes when the first ping has succeeded or failed. */
   public CompletionStage<@Nullable Void> start() {
     if (!started.getAndSet(true)) {
       loop.execute(this::ask);
@@ -105,7 +105,7 @@ public final class EnginePing implements EngineVersions {
     }
   }
 
-  /** Not with every ping: the engine starts programs to answer this. */
+  /** Fetches the lowest API version. Not on every ping: the engine runs programs to answer. */
   private void askLowest(Path socket, ApiVersion highest) {
     new EngineCall(loop, socket)
         .send(
@@ -124,7 +124,7 @@ public final class EnginePing implements EngineVersions {
             silent -> asked());
   }
 
-  /** While the engine is silent, what it last said counts on. It may return with other settings. */
+  /** Keeps the last known versions, and retries soon. The engine may return reconfigured. */
   private void missed() {
     knowsLowest = false;
     askAfter(Math.min(RETRY_MILLIS, period.toMillis()));

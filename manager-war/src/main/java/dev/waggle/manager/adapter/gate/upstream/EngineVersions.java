@@ -3,11 +3,11 @@ package dev.waggle.manager.adapter.gate.upstream;
 import dev.waggle.manager.adapter.gate.http.EngineDialect;
 import java.util.Optional;
 
-/** What the host's engine speaks, kept up to date in the background; never blocks. */
+/** The versions that the host's engine supports, polled in the background. Never blocks. */
 public interface EngineVersions {
-  /** What the engine serves, or did when it last answered. */
+  /** Returns the API versions that the engine last reported. */
   EngineDialect dialect();
 
-  /** Which builder the engine wants clients to use, in its own word; empty if it names none. */
+  /** Returns the engine's {@code Builder-Version} header; empty if it sends none. */
   Optional<String> builder();
 }

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.gate.upstream;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 
-/** A handler of a back connection that must stay open both ways, and so signals EOF in-band. */
+/** Signals EOF in-band, on a backend connection that must stay open both ways. */
 public interface HalfClose extends ChannelHandler {
   void endOutput(Channel channel);
 }

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells requests that wait for a leader, or for a leader's answer, that it may be another now. One
- * subscription for all of them: a request that ends leaves nothing behind at {@link LeaderView}.
+ * Notifies waiting requests that the leader may have changed. All share one subscription to {@link
+ * LeaderView}, so a finished request leaks no callback there.
  */
 public final class LeaderChanges {
   private static final Logger LOG = System.getLogger(LeaderChanges.class.getName());
@@ -37,15 +37,15 @@ public final class LeaderChanges {
     return holds ? OptionalLong.of(noted.orElseGet(System::nanoTime)) : OptionalLong.empty();
   }
 
-  /** How long nobody has led; zero while somebody does, and on a node that is no manager. */
+  /** Returns how long there has been no leader; zero if there is one, or on a worker. */
   synchronized Duration leaderless() {
     note();
     return age(leaderlessNanos);
   }
 
   /**
-   * Whether this manager is starting, and its log has not been open for that long. One without a
-   * quorum may stay behind for days; it then answers with what it knows.
+   * Whether this manager is starting, and opened its log less than {@code limit} ago. Without a
+   * quorum it may not catch up for days, so after the limit it answers from its own state.
    */
   public synchronized boolean isStartingWithin(Duration limit) {
     note();
@@ -66,7 +66,7 @@ public final class LeaderChanges {
               if (failure != null) {
                 LOG.log(Level.WARNING, "the gate no longer gets leader changes", failure);
               } else if (!closed) {
-                // Subscribed again first: a change during the round below is not missed.
+                // Subscribe again first, so that no change is missed while the listeners run.
                 subscribe();
                 note();
                 listeners.forEach(Runnable::run);
@@ -74,7 +74,7 @@ public final class LeaderChanges {
             });
   }
 
-  /** The listener is called on any thread, until removed; it looks for itself what changed. */
+  /** Adds a listener, which is called on any thread and must look up what has changed. */
   void add(Runnable listener) {
     listeners.add(listener);
   }

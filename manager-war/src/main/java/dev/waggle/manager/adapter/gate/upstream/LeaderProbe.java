@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The handshake that a read on a pooled connection has skipped, made up for if no answer begins
- * soon. It tells a slow leader from one that is frozen or cut off. Sending the read again would not
- * do: a busy leader would get twice the work. Touched by the connection's event loop only.
+ * Tests the leader by a new TLS handshake if a read on a pooled connection gets no prompt answer.
+ * This distinguishes a slow leader from a frozen or unreachable one. Resending the read would
+ * double a busy leader's work. Confined to the connection's event loop.
  */
 final class LeaderProbe {
   private static final long AFTER_MILLIS = 500;
@@ -47,7 +47,7 @@ final class LeaderProbe {
     }
   }
 
-  /** A firewall may have forgotten this one connection, and let new ones pass. */
+  /** Whether TCP acknowledged the request. A firewall may drop only this one connection. */
   private boolean hasDelivered() {
     return pooled.isOpen() && ((EpollSocketChannel) pooled.channel()).tcpInfo().unacked() == 0;
   }

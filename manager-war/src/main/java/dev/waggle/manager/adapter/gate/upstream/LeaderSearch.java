@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out for one request where the leader is: waits a while if nobody leads, checks again if the
- * one that should cannot be reached, and notices when the one that was asked leads no more. Touched
- * by the exchange's event loop only.
+ * Finds the leader for one request. Waits for a limited time if there is none, retries if it is
+ * unreachable, and notices if it loses leadership before it answers. Touched by the exchange's
+ * event loop only.
  *
  * <p>searching → asked (→ searching, after a broken connection or an answer that decides nothing) →
  * ended
@@ -25,17 +25,17 @@ public final class LeaderSearch {
   private static final long LONGEST_REDIAL_MILLIS = 800;
   private static final long LAST_DIAL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-  /** How long a leader that was voted out may still answer what it was asked before. */
+  /** How long to wait for a deposed leader to answer a request that it has received. */
   private static final long LAST_WORDS_MILLIS = 500;
 
-  /** What the search tells the request. */
+  /** The request's callbacks. */
   public interface Asker {
     void ask(Target target);
 
-    /** There is none to ask. */
+    /** Called if no leader can be reached. */
     void noLeader(int status, String message);
 
-    /** The leader that was asked has not begun to answer, and is not waited for any longer. */
+    /** Called to stop waiting for a leader that has not begun to answer. */
     void abandon(Throwable why);
   }
 
@@ -78,7 +78,7 @@ public final class LeaderSearch {
     this.listener = () -> loop.execute(this::changed);
   }
 
-  /** A swarm that has been without a leader for long, having lost quorum, says so at once. */
+  /** Starts the search. It fails at once if the swarm has had no leader for a long time. */
   public void begin() {
     changes.add(listener);
     until = System.nanoTime() + patience.toNanos();
@@ -92,26 +92,22 @@ public final class LeaderSearch {
     return !pastFirstAttempt;
   }
 
-  /** The one that was asked broke off: another may lead now, or it itself again. */
+  /** Searches again after the connection broke. The same leader may be found. */
   public void brokeOff() {
-    // A dead connection from the pool counts as a dial that failed: the time runs on.
+    // A dead pooled connection counts as a failed dial: the timeout does not restart.
     if (probe == null) {
       until = System.nanoTime() + patience.toNanos();
     }
     checkAgain(0);
   }
 
-  /**
-   * The one that was asked has decided nothing.
-   *
-   * @return whether the search goes on; not when its time is over
-   */
+  /** Searches again after an answer that decided nothing. Returns false if it gives up. */
   public boolean undecided() {
     long left = TimeUnit.NANOSECONDS.toMillis(until - System.nanoTime());
     if (hereOnly || left <= RETRY_MILLIS) {
       return false;
     }
-    // Its next answer ends the search, not a dial that the clock catches half-way.
+    // Extend the timeout, so that the search ends with an answer, not in the middle of a dial.
     checkAgain(LAST_DIAL_NANOS);
     return true;
   }
@@ -176,8 +172,8 @@ public final class LeaderSearch {
   }
 
   /**
-   * Nothing was sent: the same leader may be asked again, each time later, for it may be refusing
-   * too many handshakes. Another one is asked as soon as it leads.
+   * Redials after a failed connect, with backoff: the leader may be refusing handshakes because it
+   * has too many. A new leader is dialed at once.
    */
   public void dialFailed(Throwable cause) {
     lastFailure = String.valueOf(cause.getMessage());
@@ -186,10 +182,9 @@ public final class LeaderSearch {
   }
 
   /**
-   * The request is on its way.
+   * Records that the request was sent.
    *
-   * @param pooled whether the connection was idle, so that no handshake has shown that the leader
-   *     lives
+   * @param pooled whether the connection was reused, so no handshake has proved the leader alive
    */
   public void sent(BackHandler on, boolean pooled) {
     sent = true;

@@ -4,7 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What this node knows about who leads. Safe for use by several threads; no call blocks. */
+/** This node's view of the current leader. Thread-safe; no call blocks. */
 public interface LeaderView {
 
   /** The manager that leads, as far as this node knows; {@code addr} is its cluster port. */
@@ -17,8 +17,8 @@ public interface LeaderView {
 
   /**
    * Whether this node is a manager that does not know the swarm's state yet: its log is being
-   * opened, or has not caught up with a leader since. Not if it is locked or shows an error.
-   * Changes of this are not told.
+   * opened, or has not caught up with a leader since. False if it is locked or has failed. {@link
+   * #changed} does not signal this value.
    */
   default boolean isStarting() {
     return false;

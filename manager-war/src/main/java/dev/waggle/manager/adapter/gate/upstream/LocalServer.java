@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.gate.upstream;
 /** The application server behind the gate. No method may block. */
 @FunctionalInterface
 public interface LocalServer {
-  /** Its port for plain HTTP. */
+  /** Returns the server's plain HTTP port. */
   int port();
 
   /** An IP address of this machine on which that port listens. */
@@ -16,9 +16,7 @@ public interface LocalServer {
     return "";
   }
 
-  /**
-   * Whether the server still holds its port. If not, a stranger may, and must not get the secret.
-   */
+  /** Whether the server still holds its port. Another process there must not get the secret. */
   default boolean holdsPort() {
     return true;
   }

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The heads that the gate sends on: a client's request as each of the targets may see it. */
+/** Builds the request head that the gate forwards to each kind of target. */
 public record OutgoingHead(HttpRequest request, Caller caller) {
   private static final String HOST = "localhost";
 
-  /** For the engine: as the client sent it, without a word about us. */
+  /** Returns the head for an engine, without Waggle's headers. */
   public HttpRequest toEngine() {
     HttpRequest head = GateHeaders.cleaned(request, caller);
     HttpHeaders headers = head.headers();
@@ -38,7 +38,7 @@ public record OutgoingHead(HttpRequest request, Caller caller) {
     return request.headers().containsValue(HttpHeaderNames.CONNECTION, "upgrade", true);
   }
 
-  /** For this node's server: with the secret and with who asks. */
+  /** Returns the head for this node's server, with the gate's secret and the caller. */
   public HttpRequest toServer(GateSecret secret, Optional<ForwardedRequest> forwarded) {
     HttpRequest head = ServerSyntax.repaired(GateHeaders.cleaned(request, caller));
     HttpHeaders headers = head.headers();
@@ -54,9 +54,9 @@ public record OutgoingHead(HttpRequest request, Caller caller) {
   }
 
   /**
-   * For the leader, which knows this node by its certificate and believes it who asked.
+   * Returns the head for the leader, which trusts this manager to name the original caller.
    *
-   * @param forwarded by this the leader knows a write again that it is sent twice
+   * @param forwarded the id by which the leader deduplicates a retried write
    */
   public HttpRequest toLeader(String ownNodeId, int hops, Optional<ForwardedRequest> forwarded) {
     HttpRequest head = GateHeaders.cleaned(request, caller);

@@ -7,7 +7,7 @@ import io.netty.util.concurrent.Future;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 
-/** The other end of a back connection. */
+/** A backend to which the gate forwards a request. */
 public sealed interface Target {
 
   /** This node's own server, on loopback. */
@@ -24,7 +24,7 @@ public sealed interface Target {
     /** Connects on the client's event loop; fails with a {@link Refusal}. */
     Future<BackHandler> dial(Channel client);
 
-    /** Whether the client may get an answer with this status from there. */
+    /** Whether a response with this status may be relayed from the node to the client. */
     boolean mayAnswer(HttpRequest request, int status);
 
     /**

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Whom a handler can query for one request. Every future completes on the request's event loop
- * within a time limit, with a status of 500 or above if nobody answered.
+ * The backends that a handler can query during one request. Every future completes on the request's
+ * event loop within a time limit, with a status of 500 or above if nobody answered.
  */
 public interface Upstreams {
   /** The id of this node's swarm; empty outside of one. */
@@ -31,11 +31,11 @@ public interface Upstreams {
 
   CompletableFuture<DockerAnswer> engine(HttpMethod method, String target);
 
-  /** The same with a body, for what may take the engine minutes. */
+  /** Sends a request with a body to the engine. The timeout allows for several minutes. */
   CompletableFuture<DockerAnswer> engine(
       HttpMethod method, String target, String type, byte[] body);
 
-  /** The same with JSON, or an empty body. */
+  /** Sends a request with a JSON or empty body to the engine, with the long timeout. */
   default CompletableFuture<DockerAnswer> engine(HttpMethod method, String target, byte[] json) {
     return engine(method, target, "application/json", json);
   }
@@ -49,7 +49,7 @@ public interface Upstreams {
   /** Asks the leader once, and does not wait for an election. */
   CompletableFuture<DockerAnswer> leader(HttpMethod method, String target);
 
-  /** Reads what this manager has applied, which may be behind. */
+  /** Reads from this manager's own state, which may be stale. */
   CompletableFuture<DockerAnswer> replica(String target);
 
   CompletableFuture<?> pause(Duration time);

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a node without a container engine says to requests that are the engine's: what clients ask
- * of every manager on their way is answered as by an engine that holds nothing, all else is
- * refused. {@code docker inspect} tries one kind of object after the other and goes on only at a
- * proper 404.
+ * Answers engine requests on a node that has no engine. The reads that clients routinely send to a
+ * manager get the answer of an empty engine; all else is refused. {@code docker inspect} tries each
+ * kind of object in turn, and continues only after a proper 404.
  */
 public final class WithoutEngine {
   /** The first part of each path that Docker serves and the swarm does not. */
@@ -80,7 +79,7 @@ public final class WithoutEngine {
     if (path.isEmpty() || !OF_AN_ENGINE.contains(path.get(0))) {
       return notFound("page not found");
     }
-    // Clients know the 500 of a registry that cannot be reached, and go on without a digest.
+    // Clients take a 500 for an unreachable registry, and continue without a digest.
     return DockerAnswer.error(
         path.get(0).equals("distribution") || path.get(0).equals("auth") ? 500 : 400,
         "this node has no container engine, it runs its tasks as processes: use a node that runs"
@@ -93,7 +92,7 @@ public final class WithoutEngine {
     return DockerAnswer.error(404, message);
   }
 
-  /** Names of images and plugins contain slashes; the last segment says what is asked of them. */
+  /** Returns an image's or plugin's name, which may have slashes, without the final action. */
   private static String withoutLast(List<String> path) {
     return String.join("/", path.subList(1, Math.max(2, path.size() - 1)));
   }

@@ -16,11 +16,11 @@ import java.util.Optional;
 
 /**
  * The log of one member: entries since the last snapshot in memory, all of it on disk with
- * checksums, encrypted. Every change but the commit index is forced before the call returns.
+ * checksums, encrypted. Every change but the commit index is fsynced before the call returns.
  *
  * <p>Fail-stop: after an I/O error each further change throws {@link LogFailedException}, so that
- * nothing is acknowledged that is not there. Refuses to open what is damaged, except a last record
- * beyond the known commit index: {@link #lost()} tells it (R14).
+ * nothing is acknowledged that is not on disk. Refuses to open a damaged log, unless only a last
+ * record beyond the known commit index is damaged, which {@link #lost()} reports (R14).
  *
  * <p>Index {@code base} is where the log begins: of its entry only the term is known. Thread-safe.
  */
@@ -49,16 +49,16 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     this.snapshot = content.snapshot();
   }
 
-  /** As below; where there is none, a new log is begun. */
+  /** Opens the log, or creates it if there is none. */
   public static ChecksummedLog open(LogFiles files, LogCipher cipher) {
     return open(files, cipher, true);
   }
 
   /**
-   * Reads and checks everything; takes over {@code files}.
+   * Loads and verifies the log, and takes ownership of {@code files}.
    *
-   * @param mayBeNew whether there may be no log yet; otherwise one without entries is a lost one
-   * @throws DamagedLogException if nothing of it may be used
+   * @param mayBeNew whether a missing or empty log is allowed; otherwise it counts as damaged
+   * @throws DamagedLogException if the log is unusable
    * @throws RaftStartException if it is of a newer format or cannot be read
    */
   public static ChecksummedLog open(LogFiles files, LogCipher cipher, boolean mayBeNew) {
@@ -66,7 +66,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   }
 
   /**
-   * @param rules all of them; a test leaves one out
+   * @param rules {@link RaftRules#ALL}, except in tests
    */
   public static ChecksummedLog open(
       LogFiles files, LogCipher cipher, boolean mayBeNew, RaftRules rules) {
@@ -86,7 +86,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     return index < base || index > lastAppended() ? -1 : entry(index).term();
   }
 
-  /** The index that the log begins behind: 0, or an index that the snapshot contains. */
+  /** Returns the index before the first entry: 0, or an index that the snapshot covers. */
   @Override
   public synchronized long base() {
     return base;
@@ -162,10 +162,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     rebase(Math.max(base, newBase));
   }
 
-  /**
-   * The snapshot is written first: a crash in between is finished by the next start, by the same
-   * comparison (R7).
-   */
+  /** Writes the snapshot before the entries. After a crash, the next start finishes (R7). */
   @Override
   public synchronized void install(StoredSnapshot received) {
     if (received.index() <= commit) {
@@ -187,12 +184,12 @@ public final class ChecksummedLog implements RaftLog, Closeable {
   }
 
   /**
-   * Writes all files anew with another cipher, which must read what the present one wrote. Not
-   * beside {@link #stage}. Lack of space is harmless here: each file is whole under either cipher.
+   * Re-encrypts all files with a cipher that can also read the current ones. Must not run
+   * concurrently with {@link #stage}. A full disk is harmless: each file stays readable.
    */
   public void reseal(LogCipher next) {
     cipher = next;
-    // Encoded without the lock, which takes long: the log goes on meanwhile.
+    // Encoding is slow, so it runs without the lock and the log stays available.
     snapshot().ifPresent(held -> resealed(held, SnapshotFile.encode(held, next)));
     synchronized (this) {
       overwrite(LogLoader.ENTRIES, EntriesFile.encode(base, baseTerm, entries, commit, next));
@@ -205,7 +202,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     }
   }
 
-  /** Also the file's previous form. */
+  /** Replaces the file and its {@code .prev} copy. */
   private void overwrite(String name, ByteBuffer content) {
     String what = "write its " + name + " with a new key";
     attempt(
@@ -303,7 +300,7 @@ public final class ChecksummedLog implements RaftLog, Closeable {
     return base + entries.size();
   }
 
-  /** One write, one force. */
+  /** Appends the entries with one write and one fsync. */
   @Override
   public synchronized void append(long index, List<LogEntry> added) {
     if (index != lastAppended() + 1) {

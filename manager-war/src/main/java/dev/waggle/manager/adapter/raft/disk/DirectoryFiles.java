@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * the disk full goes into the {@link Reserve}.
  */
 public final class DirectoryFiles implements LogFiles {
-  /** Ends the name of a file that only holds space. */
+  /** The suffix of files that only reserve disk space. */
   public static final String RESERVE = ".reserve";
 
   static final String PREVIOUS = ".prev";
@@ -43,12 +43,12 @@ public final class DirectoryFiles implements LogFiles {
   private final Map<String, FileChannel> open = new HashMap<>();
   private final Reserve reserve;
 
-  /** Where the content ends, of the files that have zeros behind it. */
+  /** The content length of each file that is padded with zeros. */
   private final Map<String, Long> ends = new ConcurrentHashMap<>();
 
   private volatile boolean shortOfSpace;
 
-  /** Another name each time: an earlier owner of the log may still be writing its last snapshot. */
+  /** A unique suffix, because the log's previous owner may still be writing a snapshot. */
   private final String staged = "." + UUID.randomUUID() + STAGED;
 
   private DirectoryFiles(Path dir, FileChannel lockFile, FileLock lock) {
@@ -92,7 +92,7 @@ public final class DirectoryFiles implements LogFiles {
     try {
       lock = file.tryLock();
     } catch (OverlappingFileLockException e) {
-      // held by this very process: the same answer as held by another one
+      // Held by this process. Report it like a lock of another process.
     }
     if (lock == null) {
       file.close();
@@ -104,7 +104,7 @@ public final class DirectoryFiles implements LogFiles {
     return lock;
   }
 
-  /** Best effort: they only take room. */
+  /** Deletes incomplete files, best effort: they only waste space. */
   private static void deleteLeftovers(Path dir) {
     String names = "*{%s,%s,%s}".formatted(STAGED, TEMPORARY, Reserve.RETIRED);
     try (DirectoryStream<Path> left = Files.newDirectoryStream(dir, names)) {
@@ -154,7 +154,7 @@ public final class DirectoryFiles implements LogFiles {
     long end = padded != null ? padded : file.size();
     try {
       if (padded != null) {
-        // First, so that an entry that does not fit leaves the zeros to smaller ones.
+        // Extend first, so that an entry that does not fit leaves the padding for smaller ones.
         FileWrites.extend(file, end + bytes.remaining());
       }
       appendAt(name, bytes, end);
@@ -254,7 +254,7 @@ public final class DirectoryFiles implements LogFiles {
   @Override
   public void keepPrevious(String name) throws IOException {
     if (Files.exists(dir.resolve(name))) {
-      // A second name: the current file is never absent.
+      // A hard link, not a rename, so that the current file is never absent.
       FileWrites.link(dir.resolve(name + PREVIOUS), dir.resolve(name));
     }
   }

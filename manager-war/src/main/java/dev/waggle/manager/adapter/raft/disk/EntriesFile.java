@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * The file of the entries, read and checked: where the log begins, then record after record. Of an
- * end that cannot be read it tells whether this member may ever have said that it has it.
+ * The verified content of the entries file: a header with the log's base, then the records. For an
+ * unreadable tail, it determines whether this member may have acknowledged it.
  *
- * @param format its number
- * @param commit the highest commit index that anything tells
- * @param broken whether something that cannot be read follows the last entry
- * @param lost the record there, if it was complete once (R14); otherwise it never was (R20)
- * @param zerosFrom the offset of what cannot be read, if that is nothing but zeros
+ * @param format the file's format number
+ * @param commit the highest commit index found in any file
+ * @param broken whether unreadable data follows the last entry
+ * @param lost the unreadable record if it was once complete (R14); empty for a torn write (R20)
+ * @param zerosFrom the offset of the unreadable data, if that is all zeros
  */
 record EntriesFile(
     int format,
@@ -33,7 +33,7 @@ record EntriesFile(
   private static final long MAGIC = 0x57414747_4c4f4731L; // WAGGLOG1
 
   /**
-   * @param knownCommit the commit index by what is written elsewhere
+   * @param knownCommit the commit index according to the other files
    * @throws DamagedLogException if more than one record was lost, or a committed one
    */
   static EntriesFile read(byte[] file, LogCipher cipher, long knownCommit, RaftRules rules) {
@@ -94,13 +94,13 @@ record EntriesFile(
     parts.add(FileFrame.wrap(MAGIC, header).array());
     for (LogEntry entry : entries) {
       long index = base + parts.size();
-      // each as if written alone: all of them are complete before the file has its name
+      // Each counts as its own write, because all are complete before the file is renamed.
       parts.add(EntryRecord.encode(index, entry, index, commit, cipher));
     }
     return joined(parts);
   }
 
-  /** What one write appends. */
+  /** Encodes the records of one append. */
   static ByteBuffer records(long first, List<LogEntry> entries, long commit, LogCipher cipher) {
     List<byte[]> parts = new ArrayList<>(entries.size());
     for (LogEntry entry : entries) {

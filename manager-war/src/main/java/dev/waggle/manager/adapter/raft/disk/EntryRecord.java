@@ -10,11 +10,11 @@ import java.util.Optional;
 /**
  * One entry in the file: a {@link RecordHead}, the sealed payload, and a byte that is not zero.
  *
- * @param context is sealed with the payload: an entry is not taken for another one
+ * @param context authenticated with the payload, so that payloads cannot be swapped
  * @param size of the whole record, in bytes
  */
 record EntryRecord(RecordHead head, byte[] context, byte[] sealed, int size) {
-  /** Zeros in its place tell that the end of the record never came to the disk. */
+  /** The last byte of a record. A zero there means that the write was torn. */
   private static final byte END = (byte) 0xff;
 
   /**

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * What each file of the log begins with: magic (8 bytes), format number (4), length of the body
+ * The frame at the start of each log file: magic (8 bytes), format number (4), length of the body
  * (4), CRC32C of format, length and body (4), body.
  */
 final class FileFrame {
@@ -25,8 +25,8 @@ final class FileFrame {
   }
 
   /**
-   * Room for a file whose body is of this length, to be put where the buffer stands; outside the
-   * heap, which a large one would fill. {@link #complete} ends it.
+   * Allocates a frame, positioned at its body. It is off-heap, because a large one would fill the
+   * heap. Call {@link #complete} after writing the body.
    */
   static ByteBuffer begin(long magic, int length) {
     return ByteBuffer.allocateDirect(HEADER + length)
@@ -72,7 +72,7 @@ final class FileFrame {
     return body;
   }
 
-  /** The format number of a file that {@link #unwrap} takes. */
+  /** Returns the format number of a file that {@link #unwrap} has accepted. */
   static int format(byte[] file) {
     return ByteBuffer.wrap(file).getInt(Long.BYTES);
   }

@@ -31,7 +31,7 @@ final class FileWrites {
             .noneMatch(SyncFailedException.class::isInstance);
   }
 
-  /** A file that is made is the owner's alone. */
+  /** Opens a file. A new one gets mode 0600. */
   static FileChannel privately(Path file, OpenOption... options) throws IOException {
     return FileChannel.open(
         file,
@@ -48,7 +48,7 @@ final class FileWrites {
     }
   }
 
-  /** Real zeros, not a hole: only those take blocks. */
+  /** Writes real zeros, because a sparse hole would reserve no blocks. */
   static void zero(FileChannel file, long from, long to) throws IOException {
     ByteBuffer zeros = ByteBuffer.allocate(CHUNK);
     for (long at = from; at < to; at += CHUNK) {
@@ -87,7 +87,7 @@ final class FileWrites {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Gives a file a second name; false if the disk has no room for that. */
+  /** Creates a hard link. Returns false if the disk is full. */
   static boolean link(Path name, Path file) throws IOException {
     Files.deleteIfExists(name);
     try {

@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * Entries as format 1 had them: CRC32C of all that follows (4 bytes), length of what follows (4),
- * format (1), flags (1), index, term, commit index (8 each), sealed payload. It does not tell which
- * records were written together, and nothing of a record that cannot be read.
+ * format (1), flags (1), index, term, commit index (8 each), sealed payload. It does not show which
+ * records were written together, or what an unreadable record held.
  */
 final class FirstFormat implements RecordFormat {
   static final int NUMBER = 1;
@@ -45,14 +45,14 @@ final class FirstFormat implements RecordFormat {
             HEADER + length));
   }
 
-  /** Of length and content, as if the length were that one. */
+  /** Computes a record's checksum as if its length field had this value. */
   private static int checksum(byte[] file, int at, int length) {
     byte[] checked = Arrays.copyOfRange(file, at + Integer.BYTES, at + HEADER + length);
     ByteBuffer.wrap(checked).putInt(0, length);
     return RecordHead.checksum(checked, 0, checked.length);
   }
 
-  /** Any intact record: which of them was written later, nothing tells. */
+  /** Any later intact record counts, because this format does not mark write boundaries. */
   @Override
   public boolean isLaterWriteBehind(byte[] file, int at, long index) {
     ByteBuffer in = ByteBuffer.wrap(file);
@@ -78,7 +78,7 @@ final class FirstFormat implements RecordFormat {
     return Zeros.beginIn(file, at, end, end) || (plausible && length > left && !onlyLengthChanged);
   }
 
-  /** Behind it is nothing intact, so it is the only one; its term is not known. */
+  /** No intact record follows, so this is the only lost one. Its term is unknown. */
   @Override
   public Optional<LostRecord> onlyLoss(byte[] file, int at, long index) {
     return Optional.of(LostRecordNames.at(index));

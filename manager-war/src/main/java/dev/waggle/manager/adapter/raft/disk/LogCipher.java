@@ -28,7 +28,7 @@ public final class LogCipher {
     raw.forEach((number, key) -> keys.put(number, new SecretKeySpec(key, "AES")));
   }
 
-  /** The highest number writes; all of them read. Keys are 32 bytes. */
+  /** Creates a cipher from 32-byte keys. The highest-numbered key encrypts; all can decrypt. */
   public static LogCipher of(Map<Integer, byte[]> keys) {
     if (keys.isEmpty() || keys.values().stream().anyMatch(k -> k.length != 32)) {
       throw new IllegalArgumentException("keys: at least one, of 32 bytes each");
@@ -51,7 +51,7 @@ public final class LogCipher {
     }
   }
 
-  /** The same, put into a buffer that has room for it. */
+  /** Like {@link #seal(byte[], byte[])}, into a buffer that is large enough. */
   void seal(byte[] plain, ByteBuffer to, byte[] context) {
     byte[] nonce = new byte[NONCE];
     random.nextBytes(nonce);
@@ -64,12 +64,12 @@ public final class LogCipher {
     }
   }
 
-  /** The reverse of {@link #seal}; an exception if key, context or text is another one. */
+  /** Decrypts a sealed text. Throws if the key or context is wrong, or the text was altered. */
   byte[] open(byte[] sealed, byte[] context) throws GeneralSecurityException {
     return open(ByteBuffer.wrap(sealed), context);
   }
 
-  /** The same of all that is left in a buffer with an array. */
+  /** Decrypts the remaining bytes of an array-backed buffer. */
   byte[] open(ByteBuffer in, byte[] context) throws GeneralSecurityException {
     if (in.remaining() < OVERHEAD) {
       throw new GeneralSecurityException("too short");

@@ -5,7 +5,7 @@ import dev.waggle.manager.core.membership.raft.StoredSnapshot;
 import java.util.List;
 import java.util.Optional;
 
-/** What the files of a log hold, read and checked. */
+/** The verified content of a log's files. */
 record LogContent(
     LogMeta meta,
     Optional<StoredSnapshot> snapshot,

@@ -14,7 +14,7 @@ public final class LogFailedException extends UncheckedIOException {
     this.harmless = harmless;
   }
 
-  /** The log takes nothing any more. */
+  /** Creates the failure after which the log rejects all writes. */
   static LogFailedException stopping(String what, IOException cause) {
     String advice =
         FileWrites.lacksSpace(cause)
@@ -35,7 +35,7 @@ public final class LogFailedException extends UncheckedIOException {
     return "the Raft log cannot " + what + " (" + cause.getMessage() + ")";
   }
 
-  /** Whether the log is whole and goes on, so that the write can be tried again. */
+  /** Whether the log is intact, so that the write can be retried. */
   public boolean isHarmless() {
     return harmless;
   }

@@ -6,49 +6,46 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The few file operations that the log is made of. Each is durable when it returns, except {@link
- * #note}. Tests put a full or a crashing disk here. Not thread-safe, except {@link #stage} and what
- * concerns the reserve: the log holds its lock.
+ * The file operations that the log needs. Each is durable when it returns, except {@link #note}.
+ * Tests implement it to simulate full or crashing disks. Only {@link #stage} and the reserve's
+ * methods are thread-safe; the log calls the others under its lock.
  */
 public interface LogFiles extends Closeable {
   /** The whole file, or empty if there is none. */
   Optional<byte[]> read(String name) throws IOException;
 
-  /**
-   * What a process that was killed had written into these files, and their names, is on the disk
-   * when it returns; there may be none.
-   */
+  /** Fsyncs these files, if present, and their directory: a killed process may not have. */
   void force(String... names) throws IOException;
 
-  /** One write at the end of an existing file, one force. After a failure the file is as before. */
+  /** Appends to an existing file and fsyncs it. After a failure the file is unchanged. */
   void append(String name, ByteBuffer bytes) throws IOException;
 
   /**
-   * Only zeros follow that offset of the file, and appends may overwrite them.
+   * Declares that only zeros follow the offset, so that appends overwrite them.
    *
-   * @return false if these files append only at the end, so that the file must be replaced
+   * @return false if that is not supported, so that the file must be replaced
    */
   default boolean resumeAt(String name, long end) {
     return false;
   }
 
-  /** All or nothing: a temporary file, forced, renamed over the old one, its directory forced. */
+  /** Replaces a file atomically: writes a temporary one, fsyncs, renames, fsyncs the parent. */
   void replace(String name, ByteBuffer content) throws IOException;
 
   /**
-   * The first half of a {@link #replace} of a large file, on any thread: writes and forces it under
-   * another name. One at a time; without {@link #adopt} it has no effect, also not for a log that
-   * opened the same files meanwhile.
+   * The first half of a {@link #replace} of a large file: writes and fsyncs it under a temporary
+   * name. Runs on any thread, one call at a time. It has no effect until {@link #adopt}, even if
+   * another log has opened the directory meanwhile.
    */
   void stage(String name, ByteBuffer content) throws IOException;
 
-  /** The second half: the staged file takes the place of the file at once. */
+  /** The second half of a replace: atomically renames the staged file into place. */
   void adopt(String name) throws IOException;
 
   /** Keeps the file as it is now under {@code name.prev}; nothing happens if there is none. */
   void keepPrevious(String name) throws IOException;
 
-  /** Overwrites a file of fixed size in place, without a force: lost by a power cut. */
+  /** Overwrites a fixed-size file in place, without an fsync. A power cut may lose the write. */
   void note(String name, ByteBuffer content) throws IOException;
 
   /** Sets space aside for a full disk, if there is room. Blocks, and throws nothing. */

@@ -12,10 +12,9 @@ import java.util.Optional;
 
 /**
  * Reads and checks the files of a log: {@code meta}, {@code snapshot}, {@code entries}, {@code
- * commit}. What it mends: an end of the entries that was never complete is dropped (R20), a lost
- * last record is written down (R14), a log that lacks the snapshot's (index, term) is begun anew
- * behind it (an installation that a crash interrupted, R7), and an older format becomes the present
- * one.
+ * commit}. It also drops a torn last write (R20), records a lost last record (R14), upgrades an
+ * older format, and restarts the log after a snapshot whose installation a crash interrupted (R7).
+ * The rule numbers refer to {@code docs/design/raft-rules.md}.
  */
 final class LogLoader {
   static final String META = "meta";
@@ -75,9 +74,7 @@ final class LogLoader {
     return LogContent.EMPTY;
   }
 
-  /**
-   * The mark of a loss is written first: without it this member could vote as if nothing were lost.
-   */
+  /** Repairs the files. Records a loss first, or this member could vote as if it had none. */
   private LogContent mend(LogContent read, EntriesFile file, boolean oldMark) throws IOException {
     Optional<LostRecord> lost = lost(read.meta().lost(), file, oldMark);
     LogMeta marked = read.meta().withLost(lost);
@@ -93,7 +90,7 @@ final class LogLoader {
     return read.with(marked);
   }
 
-  /** They may be the {@link Reserve}, on a disk that has no room for a new file. */
+  /** Reuses trailing zeros: they may be the {@link Reserve}, on a disk too full to rewrite. */
   private boolean resumesInZeros(EntriesFile file) {
     return file.zerosFrom().isPresent() && files.resumeAt(ENTRIES, file.zerosFrom().getAsInt());
   }
@@ -111,9 +108,7 @@ final class LogLoader {
         : known;
   }
 
-  /**
-   * Format 1 marked each cut, also of what had never been complete, and kept the file of before.
-   */
+  /** Format 1 also marked torn writes as losses. Its {@code .prev} file shows which it was. */
   private boolean wasNeverComplete(LostRecord marked, EntriesFile file) {
     if (marked.index() != file.last() + 1) {
       return false;
@@ -168,7 +163,7 @@ final class LogLoader {
         snapshot.index());
   }
 
-  /** A hint that only ever lags: unreadable means unknown. */
+  /** Reads the commit file, which is only a lower bound. Returns 0 if it is unreadable. */
   private long notedCommit() throws IOException {
     byte[] noted = files.read(COMMIT).orElse(new byte[0]);
     if (noted.length != 2 * Long.BYTES) {

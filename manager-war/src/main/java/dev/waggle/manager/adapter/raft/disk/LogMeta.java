@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Term, vote and what was lost, one record with one force (R5).
+ * The term, the vote and any lost record, written together with one fsync (R5).
  *
  * @param term the current term; never goes down
  * @param vote the raft id voted for in this term

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.raft.disk;
 import dev.waggle.manager.core.membership.raft.LostRecord;
 import java.security.SecureRandom;
 
-/** Gives a record that was found lost the name by which the operator accepts it. */
+/** Gives a lost log record the random name that the operator passes to {@code --accept-cut}. */
 final class LostRecordNames {
   private static final String LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
   private static final SecureRandom RANDOM = new SecureRandom();
@@ -16,7 +16,7 @@ final class LostRecordNames {
     return new LostRecord(index, term, voters, name.toString());
   }
 
-  /** One of which only the place is known. */
+  /** Creates a lost record of which only the index is known. */
   static LostRecord at(long index) {
     return of(index, LostRecord.UNKNOWN, true);
   }

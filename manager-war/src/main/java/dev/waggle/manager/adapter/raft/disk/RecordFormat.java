@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.raft.disk;
 import dev.waggle.manager.core.membership.raft.LostRecord;
 import java.util.Optional;
 
-/** How entries lie in the file, and what can be told of a record that cannot be read (R14, R20). */
+/** The layout of records in the entries file, and the diagnosis of unreadable ones (R14, R20). */
 interface RecordFormat {
   /** The format that this version writes. */
   RecordFormat PRESENT =
@@ -57,6 +57,6 @@ interface RecordFormat {
   /** Whether the file's end or zeros cut the unreadable record short: it was never complete. */
   boolean isCutShort(byte[] file, int at);
 
-  /** The unreadable record, if it is certain that it is the only one that was ever complete. */
+  /** Returns the unreadable record, if no other complete record can have been lost. */
   Optional<LostRecord> onlyLoss(byte[] file, int at, long index);
 }

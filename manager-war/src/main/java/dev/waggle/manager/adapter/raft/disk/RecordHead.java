@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * What an entry's record begins with: CRC32C of all that follows in the head (4 bytes), format (1),
+ * The header of an entry's record: CRC32C of all that follows in the head (4 bytes), format (1),
  * flags (1), index, term, write and commit index (8 each), length of the body (4), its CRC32C (4).
- * With a checksum of its own it tells what was lost when only the body cannot be read.
+ * Its separate checksum identifies the lost entry if only the body is damaged.
  *
- * @param write the index of the first entry that was written and forced together with this one
+ * @param write the index of the first entry that was written and fsynced together with this one
  * @param commit the commit index when it was written
  * @param length of the body, in bytes
  */
@@ -25,7 +25,7 @@ record RecordHead(
   static final int SIZE = 46;
   private static final int WRITE_AT = 22;
 
-  /** With the byte behind the body. */
+  /** Returns the size of header, body and end byte. */
   int sizeOfRecord() {
     return SIZE + length + 1;
   }
@@ -64,7 +64,7 @@ record RecordHead(
             in.getInt()));
   }
 
-  /** Whether anywhere behind an offset something begins that was written after an entry. */
+  /** Whether any header after the offset belongs to a later write than this entry's. */
   static boolean isLaterWriteBehind(byte[] file, int offset, long index) {
     ByteBuffer in = ByteBuffer.wrap(file);
     for (int at = offset + 1; at + SIZE <= file.length; at++) {

@@ -22,10 +22,10 @@ import java.util.List;
  * <p>Thread-safe: it is refilled in the background.
  */
 final class Reserve {
-  /** For new entries. */
+  /** The space reserved for new entries. */
   static final long ROOM = 16 << 20;
 
-  /** The second name of a file while it is being replaced. */
+  /** The suffix of the hard link that keeps a file's blocks while it is being replaced. */
   static final String RETIRED = ".retired";
 
   private static final System.Logger LOG = System.getLogger(Reserve.class.getName());
@@ -44,9 +44,9 @@ final class Reserve {
   }
 
   /**
-   * Grows it for a log of that size, unless that would leave the node's other files no room.
+   * Grows the reserve for a log of this size, unless that leaves no room for other files.
    *
-   * @return whether it is complete, and the disk has room besides
+   * @return whether the reserve is complete and the disk has free space beyond it
    */
   boolean refill(long entriesBytes) throws IOException {
     grow(LogLoader.META, META);
@@ -84,7 +84,7 @@ final class Reserve {
   /**
    * Replaces a file without new space. All or nothing; durable when it returns.
    *
-   * @param kept so many bytes of the file stay, in front of {@code added}
+   * @param kept the number of existing bytes to keep in front of {@code added}
    * @return false if the file has no reserve
    */
   synchronized boolean replace(String name, long kept, ByteBuffer added) throws IOException {
@@ -132,13 +132,13 @@ final class Reserve {
     }
   }
 
-  /** Best effort: the replacement is done. */
+  /** Turns the old file into the next reserve. Best effort: the replacement has succeeded. */
   private void recycle(Path retired, String name) {
     try {
       Files.deleteIfExists(dir.resolve(name + DirectoryFiles.PREVIOUS)); // may be the same file
       if (size(retired) > size(of(name)) && !hasOtherName(retired)) {
         try (FileChannel file = FileChannel.open(retired, WRITE)) {
-          FileWrites.zero(file, 0, file.size()); // nothing stays under a key that was rotated
+          FileWrites.zero(file, 0, file.size()); // erases data encrypted with rotated keys
         }
         FileWrites.rename(retired, of(name));
       }
@@ -148,7 +148,7 @@ final class Reserve {
     }
   }
 
-  /** A crash within a rename can leave a reserve that is also the log. */
+  /** Deletes a reserve that is hard-linked to the log, as a crash in a rename can leave it. */
   void dropShared() throws IOException {
     for (String name : List.of(LogLoader.META, LogLoader.ENTRIES)) {
       if (Files.exists(of(name)) && hasOtherName(of(name))) {
@@ -157,7 +157,7 @@ final class Reserve {
     }
   }
 
-  /** Then its content is still somebody's, such as a copy that was made with hard links. */
+  /** Whether the file has another hard link, such as a backup's, and must not be overwritten. */
   private static boolean hasOtherName(Path file) throws IOException {
     return !Integer.valueOf(1).equals(Files.getAttribute(file, "unix:nlink"));
   }
@@ -167,7 +167,7 @@ final class Reserve {
     return file.toFile().length();
   }
 
-  /** Nothing is written after this: the directory may get another owner. */
+  /** Stops growing the reserve, because another log may open the directory next. */
   synchronized void close() {
     closed = true;
   }

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.raft.disk;
 
 /**
- * What a power cut leaves where a file system had written the length before the data. Records have
- * no such run of zeros: their payload is encrypted, and their head is not so empty.
+ * Detects the zeros that a power cut leaves if the file's length reached the disk before its data.
+ * Valid records have no such run of zeros, in the header or the encrypted payload.
  */
 final class Zeros {
   private static final int RUN = 16;
@@ -14,8 +14,8 @@ final class Zeros {
   private Zeros() {}
 
   /**
-   * How many bytes of a write over zeros must be on the disk before the rest: those in front of the
-   * next sector, if they are too few for a run. Their loss alone would look like damage.
+   * Returns how many leading bytes of a write over zeros must be fsynced first: those before the
+   * next sector, if too few for a run. Losing only them would look like damage, not a torn write.
    */
   static int unsafeStart(long at, int length) {
     int left = (int) (SECTOR - at % SECTOR);
@@ -25,7 +25,7 @@ final class Zeros {
   /**
    * Whether a run of zeros begins at one of the offsets from {@code from} to {@code to}.
    *
-   * @param end where the record or the file ends: a shorter run in front of it says as much
+   * @param end where the record or the file ends: a shorter run counts if it reaches the end
    */
   static boolean beginIn(byte[] file, int from, int to, int end) {
     for (int at = from; at < to; at++) {

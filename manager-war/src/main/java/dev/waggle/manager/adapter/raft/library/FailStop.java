@@ -3,13 +3,13 @@ package dev.waggle.manager.adapter.raft.library;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first failure of the disk or the state machine (G8). The library logs what they throw and
- * goes on with the next entry, so that the replicas diverge. Confined to the node's thread.
+ * Remembers the first failure of the disk or the state machine (G8). jgroups-raft only logs it and
+ * applies the next entry, so replicas would diverge. Confined to the Raft thread.
  */
 final class FailStop {
   private @Nullable Throwable failure;
 
-  /** For each step that the library calls: none runs after a failure. */
+  /** Runs a callback from the library, unless an earlier one has failed. */
   void run(Runnable step) {
     check();
     try {
@@ -20,7 +20,7 @@ final class FailStop {
     }
   }
 
-  /** After each call into the library: throws what it has swallowed. */
+  /** Rethrows a failure that the library swallowed. Call it after each call into the library. */
   void check() {
     if (failure instanceof RuntimeException e) {
       throw e;

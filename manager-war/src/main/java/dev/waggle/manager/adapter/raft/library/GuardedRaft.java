@@ -14,9 +14,9 @@ import org.jgroups.raft.util.CommitTable;
 import org.jgroups.raft.util.Utils;
 
 /**
- * The library's {@code RAFT} on Waggle's log and state machine, with the guards that replace one of
- * its methods. {@link LibraryReplicator} has those that check its input. It is in no channel,
- * because it outlives them. Confined to the node's thread.
+ * jgroups-raft's {@code RAFT} on Waggle's log and state machine. The overrides guard against its
+ * defects (G1 to G9 and L1 in {@code docs/design/raft-rules.md}); {@link LibraryReplicator} checks
+ * its input. It outlives channels, so it is in none. Confined to the Raft thread.
  */
 public class GuardedRaft extends RAFT {
   /** A snapshot is due after so much payload. */
@@ -47,7 +47,7 @@ public class GuardedRaft extends RAFT {
     _max_log_cache_size = 0; // the log is in memory
   }
 
-  /** The library's own replay would apply entries again that stay in the log behind a snapshot. */
+  /** Replaces the library's replay, which would reapply entries that the snapshot covers. */
   void load() {
     raft_state.reload();
     last_appended = disk.lastAppended();
@@ -58,8 +58,8 @@ public class GuardedRaft extends RAFT {
   }
 
   /**
-   * G4: own entries are a batch of their own. The library reads term and index once for a batch,
-   * and a message in the same batch can change both.
+   * G4: appends the leader's entries as a separate batch. The library reads term and index once for
+   * a batch, and a message in the same batch can change both.
    */
   void appendOwn(List<LogEntry> entries) {
     List<Request> batch = new ArrayList<>(entries.size());
@@ -108,26 +108,26 @@ public class GuardedRaft extends RAFT {
     }
   }
 
-  /** G6: the newest list counts, where the library's is the one that it has applied. */
+  /** G6: returns the newest voter list in the log. The library would use the last applied. */
   @Override
   public List<String> members() {
     return replica.voters();
   }
 
-  /** G6. */
+  /** G6: computes the majority from the newest voter list. */
   @Override
   public int majority() {
     return replica.rules().acknowledgementsNeeded(raft_id, members());
   }
 
-  /** G2. Whatever is held back here is committed with the list of voters. */
+  /** G2: a leader commits nothing until it can also commit its newest voter list. */
   @Override
   protected RAFT commitLogTo(long index, boolean wantsAnswers) {
     long to = Math.min(index, last_appended);
     if (isLeader() && !replica.rules().commits(to, replica.votersIndex())) {
       return this;
     }
-    // Before the entries are applied: one that stops this member also stops its next start.
+    // Store it before applying: an entry that stops this member must stop its restart, too.
     bridge.commitIndex(to);
     applyUpTo(to);
     if (replica.hasEntriesForSnapshot()) {
@@ -162,19 +162,19 @@ public class GuardedRaft extends RAFT {
     machine.apply(new byte[0], 0, 0, false);
   }
 
-  /** G9: encoded and fsynced on another thread, and some entries stay behind it. */
+  /** G9: writes the snapshot on another thread, and keeps some of the entries that it covers. */
   @Override
   protected void takeSnapshot() {
     failStop.run(
         () -> {
           if (replica.beginSnapshot()) {
-            // Not all that waits for a quorum: each commit would begin the next snapshot.
+            // Cap the uncommitted bytes, or each commit would trigger another snapshot.
             curr_log_size = Math.min(bridge.bytesBehind(replica.applied()), SendWindow.MOST_BYTES);
           }
         });
   }
 
-  /** G9: the stored one, where the library would take a new one for each message. */
+  /** G9: sends the stored snapshot. The library would take a new one for each message. */
   @Override
   protected void sendSnapshotTo(Address member) {
     failStop.run(
@@ -184,18 +184,18 @@ public class GuardedRaft extends RAFT {
                 new RaftMessage.InstallSnapshot(currentTerm(), disk.snapshot().orElseThrow())));
   }
 
-  /** L1: only to a member that lacks entries and awaits none. Heartbeats carry the commit index. */
+  /** L1: sends only to a lagging member with nothing in flight. Heartbeats carry commits. */
   @Override
   protected void sendAppendEntriesMessage(Address member, CommitTable.Entry progress) {
     if (progress.matchIndex() < last_appended
         && outgoing.peer(Utils.extractRaftId(member)).window().isEmpty()) {
-      // At least the last entry; the library would also send one that is compacted.
+      // Start no later than the last entry, or the library may send a compacted one.
       progress.nextIndex(Math.min(progress.nextIndex(), last_appended));
       super.sendAppendEntriesMessage(member, progress);
     }
   }
 
-  /** L1: no more than a window holds. */
+  /** L1: resends at most one send window of entries. */
   @Override
   protected void resend(Address member, long from, long to) {
     long last = from;

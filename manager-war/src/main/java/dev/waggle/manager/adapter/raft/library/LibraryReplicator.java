@@ -14,12 +14,12 @@ import org.jgroups.Address;
 import org.jgroups.View;
 
 /**
- * Gives the library its role, its view and its messages, and of those only what it handles rightly
- * (G1, G5). Each call ends with the failure that the library has swallowed, if any (G8). Confined
- * to the node's thread.
+ * Drives jgroups-raft: sets its role and view, and passes it only the messages that it handles
+ * correctly (G1, G5 in {@code docs/design/raft-rules.md}). Each call rethrows any failure that the
+ * library has swallowed (G8). Confined to the Raft thread.
  */
 public final class LibraryReplicator implements Replicator {
-  /** In heartbeats: so long an append may take before it counts as lost. */
+  /** The number of heartbeat intervals after which an unacknowledged append counts as lost. */
   private static final int LOST_AFTER = 4;
 
   private final GuardedRaft raft;
@@ -67,7 +67,7 @@ public final class LibraryReplicator implements Replicator {
     raft.handleView(new View(raft.getAddress(), 0, members));
   }
 
-  /** In batches that fit a window: the library sends each as one message. */
+  /** Appends in batches that fit a send window: the library sends each as one message. */
   @Override
   public void append(long now, List<LogEntry> own) {
     outgoing.at(now);
@@ -98,7 +98,7 @@ public final class LibraryReplicator implements Replicator {
       if (index < held) {
         raft.countAgain();
       }
-    } else if (index > held) { // not a heartbeat's: the library would send all again from there
+    } else if (index > held) { // a heartbeat's answer would make the library resend
       peer.window().acknowledged(now, index);
       deliver(Translation.toLibrary(peer.address(), answer(true, index, 0)));
       raft.commitCounted();
@@ -124,7 +124,7 @@ public final class LibraryReplicator implements Replicator {
     return outgoing.held(raftId);
   }
 
-  /** G1: the library gets the entries from the first one on that the log does not hold. */
+  /** G1: passes on only the entries from the first one that the log lacks. */
   @Override
   public boolean follow(String leader, Append append) {
     List<LogEntry> sent = append.entries();
@@ -146,11 +146,11 @@ public final class LibraryReplicator implements Replicator {
     } else {
       outgoing.send(leader, answer(plan.accepted(), plan.index(), append.round()));
     }
-    commit(plan.commit()); // after the answer: the leader does not wait for this machine
+    commit(plan.commit()); // after answering, so the leader need not wait for the apply
     return plan.accepted();
   }
 
-  /** G5: the library would go back to an old snapshot, and delete what follows any. */
+  /** G5: skips needless snapshots. The library would roll back, and delete later entries. */
   @Override
   public void install(String leader, StoredSnapshot snapshot) {
     if (rules.installs(log, snapshot.index(), snapshot.term())) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Waggle's log behind the library's interface, so that the files keep their format, checksums and
- * encryption. Terms, votes and compaction are not the library's to change.
+ * encryption. The library may not change terms or votes, or compact the log.
  */
 final class LogBridge implements Log {
   private final Replica replica;
@@ -83,7 +83,7 @@ final class LogBridge implements Log {
     }
   }
 
-  /** Of the payloads that no snapshot contains. */
+  /** Returns the payload size of the entries after the last snapshot. */
   @Override
   public long sizeInBytes() {
     return bytesBehind(log.snapshotIndex());
@@ -97,7 +97,7 @@ final class LogBridge implements Log {
     return bytes;
   }
 
-  /** Nothing is written before the machine has taken it, and then snapshot and log as one. */
+  /** Does nothing: {@link #reinitializeTo} stores the snapshot once it has been restored. */
   @Override
   public void setSnapshot(ByteBuffer voters) {}
 
@@ -155,7 +155,7 @@ final class LogBridge implements Log {
     throw new UnsupportedOperationException("the library deletes no log");
   }
 
-  /** It cannot be switched off. */
+  /** Ignored: fsync is always on. */
   @Override
   public Log useFsync(boolean wanted) {
     return this;

@@ -18,8 +18,8 @@ import org.jgroups.stack.Protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protocol below the library's {@code RAFT}: what that sends leaves from here, translated, and
- * a multicast as one message for each member that has room. Confined to the node's thread.
+ * The protocol below the library's {@code RAFT}. Translates and sends its messages; a multicast
+ * becomes a unicast to each member whose window has room. Confined to the Raft thread.
  */
 final class Outgoing extends Protocol {
   /** A member that the leader reaches. */
@@ -39,12 +39,12 @@ final class Outgoing extends Protocol {
     this.outbox = outbox;
   }
 
-  /** The time of the event that the library is given next. */
+  /** Sets the current time for the next call into the library. */
   void at(long time) {
     now = time;
   }
 
-  /** The read round of the append that the library is given next; its answer repeats it. */
+  /** Sets the read round that the answer to the next append must echo. */
   void answering(long ofRound) {
     round = ofRound;
   }
@@ -64,7 +64,7 @@ final class Outgoing extends Protocol {
     return Objects.requireNonNull(peers.get(raftId), raftId);
   }
 
-  /** By the library's commit table; 0 for a member that the leader does not reach. */
+  /** Returns the member's match index; 0 if the leader cannot reach it. */
   long held(String raftId) {
     Peer peer = peers.get(raftId);
     return peer == null ? 0 : raft.commitTable().get(peer.address()).matchIndex();

@@ -10,13 +10,13 @@ import org.jgroups.util.ExtendedUUID;
 public final class RaftAddresses {
   private RaftAddresses() {}
 
-  /** For one channel: a member that restarts is another member of the view. */
+  /** Returns a new address for a channel, so that a restarted member is new to the view. */
   public static Address random(String raftId) {
     ExtendedUUID.setPrintFunction(RAFT.print_function);
     return ExtendedUUID.randomUUID(raftId).put(RAFT.raft_id_key, bytes(raftId));
   }
 
-  /** For the library's tables: the same after each restart. It never goes on the wire. */
+  /** Returns an address for the library's tables. It survives restarts and is never sent. */
   static Address fixed(String raftId) {
     UUID bits = UUID.nameUUIDFromBytes(bytes(raftId));
     return new ExtendedUUID(bits.getMostSignificantBits(), bits.getLeastSignificantBits())

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * one flush. A failure of any kind ends the thread for good, and nothing is answered after that.
  */
 public final class RunningRaft extends GuardedRaft {
-  /** Something that happens to the node, at a time in milliseconds. */
+  /** An action on the Raft node. It gets the current time in milliseconds. */
   public interface Event {
     void happen(RaftNode node, long now);
 
@@ -50,7 +50,7 @@ public final class RunningRaft extends GuardedRaft {
   private final RaftNode node;
   private final Consumer<String> onFailure;
 
-  /** What is left of the present batch. */
+  /** The unprocessed events of the current batch. */
   private final Queue<Request> batch = new ArrayDeque<>();
 
   private volatile boolean running = true;
@@ -63,7 +63,7 @@ public final class RunningRaft extends GuardedRaft {
    * Loads the state machine, on the caller's thread.
    *
    * @param alone whether this member alone is the configuration, whatever the log says (R11)
-   * @param onFailure called once, on the library's thread, when that ended by itself
+   * @param onFailure called once, on the library's thread, if that thread fails
    */
   public RunningRaft(Replica replica, Outbox outbox, boolean alone, Consumer<String> onFailure) {
     super(replica, outbox);
@@ -76,7 +76,7 @@ public final class RunningRaft extends GuardedRaft {
     this.status = node.status(Duration.ZERO, Optional.empty());
   }
 
-  /** Before the first event. */
+  /** Starts the Raft thread. Call it before the first event. */
   @Override
   public void start() {
     tickedAt = now() - TICK;
@@ -107,7 +107,7 @@ public final class RunningRaft extends GuardedRaft {
     return status;
   }
 
-  /** Waits for room; after the end it does nothing. */
+  /** Queues an event, blocking while the queue is full. Does nothing after a stop. */
   public void event(Event event) {
     Request queued = new Queued(event);
     try {
@@ -119,7 +119,7 @@ public final class RunningRaft extends GuardedRaft {
     }
   }
 
-  /** Does not wait: false if there is no room or the thread has ended. */
+  /** Queues an event without blocking. Returns false if the queue is full or Raft stopped. */
   public boolean tryEvent(Event event) {
     Request queued = new Queued(event);
     return running
@@ -174,7 +174,7 @@ public final class RunningRaft extends GuardedRaft {
     }
   }
 
-  /** What an event has taken of the time is not waited for again: the node ticks on time. */
+  /** Returns the time left until the next tick, so that events do not delay ticks. */
   static long untilTick(long tickedAt, long now) {
     return Math.max(1, tickedAt + TICK - now);
   }
@@ -205,7 +205,7 @@ public final class RunningRaft extends GuardedRaft {
     }
   }
 
-  /** Also if the heap is too full for a message: the runner would start the next turn. */
+  /** Stops Raft even if logging fails on a full heap, or the runner would continue. */
   private void fail(Throwable cause) {
     running = false;
     String why = "Raft has stopped on this manager";
@@ -227,7 +227,7 @@ public final class RunningRaft extends GuardedRaft {
 
   private void end(String why) {
     runner.stop();
-    Thread.interrupted(); // the runner has interrupted itself: that would close the next file
+    Thread.interrupted(); // clear the runner's interrupt, which would close the next file
     try {
       node.close();
     } finally {

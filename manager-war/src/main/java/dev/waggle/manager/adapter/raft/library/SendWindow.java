@@ -5,11 +5,11 @@ import dev.waggle.manager.core.membership.raft.RaftMessage;
 import java.util.ArrayDeque;
 
 /**
- * What is on its way to one member (L1). The library has no flow control: it sends each batch to
- * everybody, and all that a member lacks as often as it is idle. Times are the node's milliseconds.
+ * Tracks the appends in flight to one member (L1). jgroups-raft has no flow control: it sends each
+ * batch to all members, and resends their backlog whenever it is idle. Times are milliseconds.
  */
 final class SendWindow {
-  /** Most payload on its way to one member: more at once ended in an OutOfMemoryError. */
+  /** The most payload in flight to one member. More has caused an OutOfMemoryError. */
   static final long MOST_BYTES = 4 << 20;
 
   private static final int MOST_MESSAGES = 64;
@@ -20,13 +20,13 @@ final class SendWindow {
   private final ArrayDeque<Sent> unacknowledged = new ArrayDeque<>();
   private long bytes;
 
-  /** Until an append is accepted, one at a time is on its way. */
+  /** Until an append is accepted, only one may be in flight. */
   private boolean probing = true;
 
-  /** Whether the member said anything since something was last repeated. */
+  /** Whether the member has responded since the last retransmission. */
   private boolean answers = true;
 
-  /** When the oldest append on its way was sent, or the one before it acknowledged. */
+  /** When the oldest append in flight was sent, or the one before it acknowledged. */
   private long progressAt;
 
   private long snapshotAt = Long.MIN_VALUE / 2;
@@ -36,7 +36,7 @@ final class SendWindow {
   }
 
   /**
-   * Whether a new batch goes out behind what is on its way. If not, the member gets it when the
+   * Whether a new batch may be pipelined after those in flight. If not, the member gets it when the
    * window is empty again.
    *
    * @param held the last index that the member has acknowledged
@@ -62,7 +62,7 @@ final class SendWindow {
     answers = true;
   }
 
-  /** For more than the member had acknowledged before. */
+  /** Records an acknowledgement, which must be higher than the member's previous one. */
   void acknowledged(long now, long index) {
     probing = false;
     progressAt = now;
@@ -71,7 +71,7 @@ final class SendWindow {
     }
   }
 
-  /** What is on its way is lost or will be refused. */
+  /** Forgets the appends in flight, because they are lost or will be refused. */
   void clear() {
     probing = true;
     unacknowledged.clear();
@@ -79,8 +79,8 @@ final class SendWindow {
   }
 
   /**
-   * Gives up what was not acknowledged in time, so that it is sent again. A silent member gets
-   * heartbeats only: anything else would pile up on a link that is cut.
+   * Forgets appends that were not acknowledged in time, so that they are resent. A silent member
+   * gets heartbeats only: anything else would pile up on a link that is cut.
    */
   void expire(long now, long limit) {
     if (answers && !isEmpty() && now - progressAt > limit) {

@@ -59,7 +59,7 @@ final class Translation {
         new EmptyMessage().setSrc(from), new AppendEntriesResponse(answer.term(), result));
   }
 
-  /** Without the state, which {@link MachineBridge} holds. */
+  /** Translates a snapshot without its state, which {@link MachineBridge} holds. */
   static Incoming toLibrary(Address from, long term, StoredSnapshot snapshot) {
     PersistentState voters = new PersistentState();
     voters.setMembers(snapshot.voters());

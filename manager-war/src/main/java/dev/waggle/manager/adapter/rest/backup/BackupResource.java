@@ -23,7 +23,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
-/** Backup and restore, and what a restored manager asks of the nodes. */
+/** Backup and restore, and the routes by which a restored manager reclaims its nodes. */
 @RestResource
 @Path("/")
 public class BackupResource {

@@ -23,7 +23,7 @@ public class LocalVolumesResource {
   private final Proposals proposals;
   private final NodeDisks disks;
 
-  /** One at a time: each calls all nodes, and holds their answers in memory. */
+  /** One listing at a time, because each queries all nodes and holds their answers in memory. */
   private final WorkLimiter limiter = new WorkLimiter(1, MAX_WAITING, Duration.ofSeconds(15));
 
   @Inject
@@ -37,7 +37,7 @@ public class LocalVolumesResource {
     return limiter.run(this::ask, LocalVolumesResource::busy);
   }
 
-  /** The state is read first: a pin that is newer than the answers would seem gone. */
+  /** Reads the state first, or a volume pinned after the nodes answered would seem missing. */
   private VolumeListing ask() {
     VolumeSurvey survey = new VolumeSurvey(proposals.read());
     return survey.listing(disks.ask(survey.nodes(), survey.query()));

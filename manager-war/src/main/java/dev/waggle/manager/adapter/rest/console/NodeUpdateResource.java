@@ -10,7 +10,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 
-/** What an operator may change of a node. */
+/** Sets a node's availability, the only node change that the operator role may make. */
 @RestResource
 @Path(Paths.UPDATE_NODE)
 public class NodeUpdateResource {

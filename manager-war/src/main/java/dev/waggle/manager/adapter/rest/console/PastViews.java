@@ -30,13 +30,13 @@ import java.util.Optional;
  * because each page of the console asks for the same one. Thread-safe.
  */
 final class PastViews {
-  /** A client's clock may be ahead by so much. Such a moment is now. */
+  /** How far a client's clock may be ahead. Times within this margin mean now. */
   private static final Duration AHEAD = Duration.ofMinutes(5);
 
   private static final int WAITING = 7;
 
   private record Kept(Past past, Views views) {
-    /** Of a moment after the newest row, the next entry may be a part. */
+    /** Whether the cache is valid. For a time after the newest row, a new entry invalidates it. */
     boolean shows(Instant at, ClusterState now) {
       return past.at().equals(at)
           && past.state().cluster().map(Cluster::key).equals(now.cluster().map(Cluster::key))
@@ -48,7 +48,7 @@ final class PastViews {
   private final InstantSource clock;
   private final WorkLimiter limiter = new WorkLimiter(1, WAITING, Duration.ofSeconds(20));
 
-  /** It holds a whole state, which must not outlast a shortage of memory. */
+  /** A soft reference, because it holds a whole cluster state. */
   private SoftReference<Kept> kept = new SoftReference<>(null);
 
   PastViews(HistoryReader history, InstantSource clock) {
@@ -57,7 +57,7 @@ final class PastViews {
   }
 
   /**
-   * The view's members, and {@code Past}.
+   * Returns the view's JSON fields, plus {@code Past}.
    *
    * @throws RejectedException as the view does, or if the history does not reach the moment
    */

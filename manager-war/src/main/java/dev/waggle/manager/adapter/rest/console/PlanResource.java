@@ -14,8 +14,8 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 
 /**
- * What {@code apply} would do. It has a path of its own and is no flag of the real request: an
- * older leader would ignore the flag, and carry the request out.
+ * A dry run of {@code apply}. It is a separate path rather than a flag, because an older leader
+ * would ignore the flag, and carry the request out.
  */
 @RestResource
 @Path(Paths.PLAN)

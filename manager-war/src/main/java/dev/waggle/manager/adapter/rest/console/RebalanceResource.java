@@ -9,7 +9,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 
-/** Which tasks would move to spread their services better, and why others stay. */
+/** Reports which tasks a rebalance would move, and why the others stay. */
 @RestResource
 @Path(Paths.REBALANCE)
 public class RebalanceResource {

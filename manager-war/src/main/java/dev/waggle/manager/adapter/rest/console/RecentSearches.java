@@ -8,13 +8,13 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The last answers that took a long read of the history. An open page repeats its request every two
+ * Caches the results of recent history searches. An open page repeats its request every two
  * seconds, and while no entry is applied the answer stays the same. Thread-safe.
  */
 public final class RecentSearches {
   private static final int KEPT = 8;
 
-  /** Rows are also deleted, and gaps filled, without an entry. */
+  /** Results expire because pruning and gap filling change the history without a log entry. */
   private static final Duration KEPT_FOR = Duration.ofSeconds(30);
 
   private record Answer(Object value, long nanos) {}

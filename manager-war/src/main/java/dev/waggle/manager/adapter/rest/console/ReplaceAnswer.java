@@ -5,10 +5,10 @@ import dev.waggle.model.object.Service;
 import java.util.List;
 
 /**
- * The answer to a replacement.
+ * The response to replacing a secret or config.
  *
- * @param id of the secret or config that has the name
- * @param services names of those that were updated
+ * @param id the id of the secret or config that now has the name
+ * @param services the names of the services that were updated
  */
 public record ReplaceAnswer(String id, List<String> services) {
   static ReplaceAnswer of(Replaced replaced, List<Service> users) {

@@ -11,7 +11,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 
-/** Other bytes for a secret, and for every service that uses it. */
+/** Replaces a secret's data, and updates every service that uses it. */
 @RestResource
 @Path(Paths.REPLACE_SECRET)
 public class SecretReplaceResource {

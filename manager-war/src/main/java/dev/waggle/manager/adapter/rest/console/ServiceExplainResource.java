@@ -11,7 +11,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 
-/** Why a service does not run as wanted, and what would help. */
+/** Explains why a service does not run as desired, and suggests remedies. */
 @RestResource
 @Path(Paths.EXPLAIN_SERVICE)
 public class ServiceExplainResource {

@@ -12,7 +12,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 
-/** What an operator may change of a service. */
+/** The service changes open to the operator role: replicas, image, restart and rollback. */
 @RestResource
 @Path(Paths.UPDATE_SERVICE)
 public class ServiceUpdateResource {

@@ -14,7 +14,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 
-/** What services, nodes and tasks use. */
+/** Reports the CPU and memory usage of services, nodes and tasks. */
 @RestResource
 @Path(Paths.USAGE)
 public class UsageResource {

@@ -12,10 +12,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.UriInfo;
 
-/**
- * What the console's pages show, from this manager's own state. The gate serves the same addresses
- * as streams.
- */
+/** Serves the console's views from this manager's own state. The gate also streams them. */
 @RestResource
 @Path(Paths.VIEW)
 public class ViewResource {

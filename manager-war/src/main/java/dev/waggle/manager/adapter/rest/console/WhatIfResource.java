@@ -10,7 +10,7 @@ import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 
-/** What would follow if nodes failed or joined. */
+/** Forecasts the effect of nodes failing or joining. */
 @RestResource
 @Path(Paths.WHAT_IF)
 public class WhatIfResource {

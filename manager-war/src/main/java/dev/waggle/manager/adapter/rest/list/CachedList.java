@@ -25,7 +25,7 @@ public final class CachedList<T extends StoredObject, C> extends AbstractList<T>
   private final BiFunction<T, C, T> shown;
 
   /**
-   * @param cache of lists with this {@code shown} only
+   * @param cache must be shared only by lists with the same {@code shown}
    * @param stored must not change, and must allow random access
    * @param context gives immutable values
    * @param shown must use nothing but its arguments, or a client gets another request's form

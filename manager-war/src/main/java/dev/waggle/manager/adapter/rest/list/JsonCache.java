@@ -24,7 +24,7 @@ public final class JsonCache {
   /** The JSON of a larger object is not cached. */
   static final int LARGEST = 8 * 1024;
 
-  /** What an entry takes beside its JSON. */
+  /** The bytes of memory per entry, in addition to its JSON. */
   static final int OVERHEAD = 160;
 
   static final long EMPTIED_AFTER_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -43,7 +43,7 @@ public final class JsonCache {
     this.nanoTime = nanoTime;
   }
 
-  /** Not to be held across a write: a slow client would keep them in memory. */
+  /** Do not hold the result while writing: a slow client would keep the entries in memory. */
   Entries entries() {
     Entries known = entries.get();
     if (known == null

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The node's checks in the format of MicroProfile Health. On a server of its own the node never
- * gets here: the server's servlet has the path.
+ * The node's checks in the format of MicroProfile Health. Used only on a shared server: on the
+ * node's own, the server's servlet handles this path.
  */
 @RestResource
 @Path("/health")

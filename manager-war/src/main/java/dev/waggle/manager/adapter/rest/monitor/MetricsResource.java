@@ -11,8 +11,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
 /**
- * The node's metrics without the server's. On a server of its own the node never gets here: the
- * servlet of MicroProfile Metrics has the path.
+ * The node's metrics without the server's. Used only on a shared server: on the node's own, the
+ * servlet of MicroProfile Metrics handles this path.
  */
 @RestResource
 @Path("/metrics")

@@ -10,7 +10,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import java.util.Optional;
 
-/** More addresses for published ports, while services run. */
+/** Adds a subnet to the ingress network while services run. */
 @RestResource
 @Path(Paths.ENLARGE_INGRESS)
 public class IngressResource {

@@ -27,10 +27,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What an inspection tells of an overlay network beyond the list: who is on it, and where. */
+/** Adds the details that only an inspect of an overlay shows: peers, services and status. */
 record NetworkDetails(ClusterState state, NetworkId network) {
   /**
-   * Adds {@code Peers}, the machines with a running task or a guest on the network.
+   * Adds {@code Peers}, the nodes with a running task or standalone container on the network.
    *
    * @param verbose adds {@code Services}, too
    */
@@ -126,7 +126,7 @@ record NetworkDetails(ClusterState state, NetworkId network) {
     return new NetworkService.Member(TaskNames.of(state, task), task.key(), ip, host);
   }
 
-  /** Empty unless the task runs on the network. */
+  /** Returns the task's address; empty unless the task runs on the network. */
   private Optional<String> address(Task task) {
     return task.attachmentsOrEmpty().stream()
         .filter(on -> task.state() == TaskState.RUNNING && on.network().id().equals(network))

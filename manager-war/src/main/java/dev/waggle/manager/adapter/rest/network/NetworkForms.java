@@ -79,7 +79,7 @@ public final class NetworkForms {
         Extra.NONE);
   }
 
-  /** As an engine shows a network of the swarm on which it has no container. */
+  /** Describes a swarm network as Docker does on a node that has no container on it. */
   static NetworkInspect shown(Network network, ApiVersion version) {
     NetworkSpec spec = network.spec();
     Optional<Driver> driver = network.driverState().or(spec::driverConfiguration);

@@ -46,7 +46,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** {@code /networks} of the swarm's own. The gate merges them with those of the host's engine. */
+/** {@code /networks} for swarm networks. The gate merges them with the host engine's. */
 @RestResource
 @Path("/networks")
 public class NetworksResource {

@@ -54,7 +54,7 @@ final class Operation {
                     Objects.requireNonNull(VARIABLES.get(name), name)));
   }
 
-  /** Its part of the document, which later calls add to. The first sentence is its summary. */
+  /** Returns the JSON, which later calls extend. The first sentence is the summary. */
   Map<String, Object> described(String section, String id, String about) {
     String[] sentences = about.split("(?<=\\.) ", 2);
     members.putAll(
@@ -138,18 +138,18 @@ final class Operation {
     mayAnswer(status, "Done.");
   }
 
-  /** A status with a meaning of its own. */
+  /** Documents a further status and its meaning. */
   Operation mayAnswer(int status, String meaning) {
     responses.put(Integer.toString(status), Map.of("description", meaning));
     return this;
   }
 
-  /** Status 200 with something else than one JSON value. */
+  /** Documents a 200 response whose body is not a single JSON value. */
   void sends(String mediaType, Map<String, Object> schema, String about) {
     responses.put("200", response(about, mediaType, schema));
   }
 
-  /** Status 200 with what a container prints. */
+  /** Documents a 200 response that carries a container's output. */
   void sendsOutput() {
     Map<String, Object> bytes = Map.of("schema", Shapes.BYTES);
     responses.put(

@@ -4,7 +4,7 @@ import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.forecast.WhatIf;
 
-/** The questions about the future. */
+/** The dry-run operations: plan and what-if. */
 final class PlanOperations {
   private PlanOperations() {}
 

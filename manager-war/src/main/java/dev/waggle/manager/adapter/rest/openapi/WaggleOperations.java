@@ -217,7 +217,7 @@ final class WaggleOperations {
         .answers(ShownAnswer.class);
   }
 
-  /** Their messages have the log's form, which is no part of the API. */
+  /** Agent messages use the Raft log's JSON format, which is internal and has no schema here. */
   private static void sessions(OpenApi api) {
     String session = Paths.SESSION + "/{session}/";
     api.post(Paths.SESSION, "openSession", "Opens an agent's session.")

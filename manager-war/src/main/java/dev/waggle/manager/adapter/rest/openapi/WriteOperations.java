@@ -18,7 +18,7 @@ import java.util.Map;
 final class WriteOperations {
   private static final String CHANGED = "It has changed since Version. Nothing was done.";
 
-  /** What {@code apply} and {@code plan} take. */
+  /** The request body of {@code apply} and {@code plan}. */
   static final Map<String, Object> REQUESTS =
       object(
           Map.of(

@@ -27,9 +27,8 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.Optional;
 
 /**
- * What machines ask of a swarm on its cluster port: its root, to be admitted, their next
- * certificate, a seat among the voters. The caller is the node of the certificate that the gate
- * saw.
+ * The membership routes of the cluster port: fetch the root CA, join, renew a certificate, and
+ * become or stop being a Raft voter. The gate identifies the calling node by its certificate.
  */
 @RestResource
 @Path("/")
@@ -61,7 +60,7 @@ public class AdmissionResource {
       byte[] body) {
     NodeId node = CallerNode.of(caller);
     RenewRequest said = RequestBody.decode(body, RenewRequest.class);
-    // A manager of an older version forwards no certificate; then the node's word is all there is.
+    // An older manager forwards no certificate, so fall back to the one in the request.
     Optional<String> held =
         presented.isEmpty()
             ? said.held()

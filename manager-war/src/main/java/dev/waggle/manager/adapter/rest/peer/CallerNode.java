@@ -13,9 +13,7 @@ final class CallerNode {
 
   private CallerNode() {}
 
-  /**
-   * @throws RejectedException 403 when it is not a node that asks
-   */
+  /** Returns the calling node, or rejects any other caller with 403. */
   static NodeId of(SecurityContext caller) {
     return ifAny(caller)
         .orElseThrow(
@@ -27,15 +25,13 @@ final class CallerNode {
                             + " certificate")));
   }
 
-  /** The same; empty if a person asks. */
+  /** Returns the calling node; empty if the caller is not a node. */
   static Optional<NodeId> ifAny(SecurityContext caller) {
     String name = caller.getUserPrincipal() == null ? "" : caller.getUserPrincipal().getName();
     return name.startsWith(PREFIX) ? Optional.of(new NodeId(name.split(" ")[1])) : Optional.empty();
   }
 
-  /**
-   * @throws RejectedException 403 when it is not a manager that asks
-   */
+  /** Returns the calling manager, or rejects any other caller with 403. */
   static NodeId manager(SecurityContext caller) {
     if (!caller.isUserInRole("manager")) {
       throw new RejectedException(

@@ -16,7 +16,7 @@ import jakarta.ws.rs.core.SecurityContext;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One manager asks another whether machines answer that one, too. */
+/** Probes machines for another manager, which wants to know whether they are alive. */
 @RestResource
 @Path(Paths.PROBE)
 public class ProbeResource {

@@ -10,7 +10,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.SecurityContext;
 
-/** A manager asks the leader what only the leader knows of nodes. */
+/** Serves other managers the node statuses that only the leader keeps in memory. */
 @RestResource
 @Path(Paths.SHOWN)
 public class ShownResource {

@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Sizes and hashes of the log's form, which has the bytes of secrets, too. */
+/** Sizes and hashes values in the Raft log's encoding, which includes the data of secrets. */
 public final class LogCodec implements StackCodec {
   private static final int HASH_BYTES = 8;
 

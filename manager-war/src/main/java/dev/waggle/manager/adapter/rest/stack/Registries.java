@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** Asks the registries for a stack's images, several at once. A silent one costs its time once. */
+/** Looks up a stack's images in their registries, in parallel and under one shared timeout. */
 record Registries(HostEngine engine, Duration timeout) {
   private static final int AT_ONCE = 8;
 

@@ -21,7 +21,7 @@ public class ServiceComposeResource {
 
   private final Proposals proposals;
 
-  /** An export loads its own file again. */
+  /** Limits exports, because each one loads the generated Compose file again. */
   private final WorkLimiter loads = new WorkLimiter(1, 8, Duration.ofSeconds(30));
 
   @Inject

@@ -39,11 +39,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** From the files that a client has sent to what is wanted of a stack. */
+/** Turns the Compose files that a client has sent into a stack's desired state. */
 public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
   private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Reads nothing but the request, and what it keeps of the newest revision. */
+  /** Loads the files from the request and the newest revision. Reads nothing from disk. */
   public static StackFiles load(Stack stack, DeployRequest request) {
     KeptInputs.Completed all = KeptInputs.completed(stack, request);
     Dialect dialect = request.dialect().orElseGet(stack::dialect);
@@ -147,7 +147,7 @@ public record StackFiles(Stack stack, DeployRequest request, Loaded loaded) {
         new LogCodec());
   }
 
-  /** Those that Docker's request for the service would get. */
+  /** Returns the warnings that a direct create or update of the service would get. */
   private List<Note> warnings(ServiceSpec spec) {
     Note place = loaded.places().getOrDefault(spec.nameOrEmpty(), Note.warning(""));
     return Stream.concat(

@@ -42,7 +42,7 @@ import java.util.function.Function;
 @RestResource
 @Path(Paths.STACKS + "/{stack}")
 public class StacksResource {
-  /** What changes, and what that does to the tasks. */
+  /** The planned changes, and their effect on tasks. */
   public record PlannedStack(StackPlan stack, Plan forecast) {}
 
   private final Proposals proposals;
@@ -53,7 +53,7 @@ public class StacksResource {
   /** A file at the limits takes tens of megabytes while it is loaded. */
   private final WorkLimiter loads = new WorkLimiter(1, 8, Duration.ofSeconds(30));
 
-  /** Each holds a thread of the server while registries are silent. */
+  /** Limits deploys, because each holds a server thread while it waits for registries. */
   private final WorkLimiter deploys = new WorkLimiter(4, 4, Duration.ofSeconds(30));
 
   @Inject

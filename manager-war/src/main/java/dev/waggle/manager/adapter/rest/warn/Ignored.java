@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The warnings of one request. */
+/** Collects the warnings about the fields of one request that have no effect. */
 final class Ignored {
   private static final int MOST_WARNINGS = 10;
   private static final int LONGEST_NAME = 120;
@@ -50,7 +50,7 @@ final class Ignored {
     return List.copyOf(warnings);
   }
 
-  /** A client's name for something, fit for a terminal and for a header. */
+  /** Sanitizes a client-supplied name for terminals and HTTP headers. */
   static String plain(String name) {
     return name.substring(0, Math.min(name.length(), LONGEST_NAME)).replaceAll("[^\\w. {}-]", "?");
   }

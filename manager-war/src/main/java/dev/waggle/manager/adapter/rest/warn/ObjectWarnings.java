@@ -37,8 +37,8 @@ public final class ObjectWarnings {
   private ObjectWarnings() {}
 
   /**
-   * Puts them into {@code Warning} headers, for Docker's answers that have no field for them. The
-   * docker command shows no header, so they are logged too.
+   * Adds the warnings as {@code Warning} headers, for Docker's answers that have no field for them.
+   * The docker command shows no header, so they are logged too.
    */
   public static Response added(Response answer, List<String> warnings) {
     Response.ResponseBuilder warned = Response.fromResponse(answer);
@@ -49,13 +49,13 @@ public final class ObjectWarnings {
     return warned.build();
   }
 
-  /** Of a spec whose known fields all have an effect. */
+  /** Returns warnings for unknown fields, for a spec whose known fields all have an effect. */
   public static List<String> unknown(Record sent) {
     return new Ignored(sent).warnings();
   }
 
   /**
-   * @param kept what the client's version of the API has of it
+   * @param kept the request without the fields that the client's API version lacks
    */
   public static List<String> init(SwarmInitRequest sent, SwarmInitRequest kept) {
     Ignored ignored = new Ignored(sent);
@@ -78,7 +78,7 @@ public final class ObjectWarnings {
     return ignored.warnings();
   }
 
-  /** The options of other drivers than {@code overlay} are the engine's business. */
+  /** Checks the options of overlays only. The engine checks those of other drivers. */
   public static List<String> network(NetworkCreateRequest sent) {
     Ignored ignored = new Ignored(sent);
     if (Set.of("", OverlayLabels.DRIVER).contains(sent.driver().orElse(""))) {
@@ -93,11 +93,7 @@ public final class ObjectWarnings {
     return ignored.warnings();
   }
 
-  /**
-   * A client sends all settings back, so only those count that it has changed.
-   *
-   * @param before as they were stored
-   */
+  /** Warns only about changed settings, because a client sends all of them back. */
   public static List<String> swarm(ClusterSpec sent, ClusterSpec before) {
     Ignored ignored = new Ignored(sent);
     raft(ignored, sent, before);

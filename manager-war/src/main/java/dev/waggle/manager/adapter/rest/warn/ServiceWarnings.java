@@ -50,7 +50,7 @@ public final class ServiceWarnings {
   }
 
   /**
-   * @param kept what the client's version of the API has of it
+   * @param kept the spec without the fields that the client's API version lacks
    */
   public static List<String> of(ServiceSpec sent, ServiceSpec kept) {
     ServiceWarnings found = new ServiceWarnings(sent);
@@ -66,10 +66,7 @@ public final class ServiceWarnings {
     return found.ignored.warnings();
   }
 
-  /**
-   * Of the stored service: its labels, and other options for a named volume. Each node tells
-   * whether it has that.
-   */
+  /** Returns the warnings about a stored service's labels, replica count and volumes. */
   public static List<String> ofStored(ClusterState state, Service updated, ServiceSpec sent) {
     Ignored ignored = new Ignored();
     updated

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The members of a JSON object that may have only known ones. A refusal begins with the field's
- * name, so that a form can show it there, and never repeats a value.
+ * Reads a JSON object and rejects unknown fields. A refusal begins with the field's name, so that a
+ * form can show it there, and never repeats a value.
  */
 public final class Fields {
   private static final int LONGEST_NAME = 64;
@@ -41,7 +41,7 @@ public final class Fields {
     return of(RequestBody.decode(body, Members.class), known);
   }
 
-  /** The body as that record. A misspelled field must not be dropped: it may be a guard. */
+  /** Decodes the body and rejects unknown fields: a misspelled one may be a precondition. */
   public static <T extends Record> T strict(byte[] body, Class<T> type) {
     of(
         body,

@@ -87,7 +87,7 @@ public final class PayloadWrite<S extends PayloadSpec> {
     return remove.apply(id);
   }
 
-  /** Of the body of a request that was accepted. */
+  /** Returns the warnings for the body of an accepted request. */
   public List<String> warnings(byte[] body) {
     return ObjectWarnings.payload(RequestBody.decode(body, specType));
   }

@@ -21,18 +21,18 @@ import java.util.stream.IntStream;
 
 /** The body of {@code plan} and {@code apply}: several writes that are one command. */
 public final class Requests {
-  /** All are decided on the control thread, and their results are kept for a repeated request. */
+  /** Requests per batch. All run on the control thread, and results are kept for retries. */
   public static final int MOST = 100;
 
-  /** Objects of one log entry: it has 2 MB, and none takes less than 200 bytes. */
+  /** The most objects in one log entry: 2 MB, at 200 bytes or more each. */
   private static final int MOST_VERSIONS = 10_000;
 
   private static final int LONGEST_PATH = 512;
 
   /**
-   * What one request would have been answered.
+   * The response that one request would have had by itself.
    *
-   * @param id of what it created
+   * @param id the id of the object that it created
    */
   public record Answer(int status, Optional<String> id) {}
 
@@ -54,7 +54,7 @@ public final class Requests {
    *
    * @param log asked on the control thread, before a manager is demoted
    * @param requireDriver throws if that secret driver cannot be used
-   * @param administrator false for one who must not learn specs and secrets: a plan would say
+   * @param administrator false for a caller who must not learn specs and secrets: a plan would say
    *     whether a guess differs from them
    * @throws RejectedException with the first fault, and the number of its request
    */

@@ -39,7 +39,7 @@ record SeenVersion(String type, String id, long version) {
     return new SeenVersion(type.get(), id.get(), version.get());
   }
 
-  /** Why the requests must not be applied to this draft. */
+  /** Returns a conflict if the object has changed or was removed since the plan. */
   Optional<Rejection> refusal(Draft draft) {
     Optional<StoredObject> found =
         draft.state().find(new ObjectRef(Objects.requireNonNull(KINDS.get(type)), id));

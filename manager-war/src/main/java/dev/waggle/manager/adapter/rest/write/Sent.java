@@ -6,13 +6,12 @@ import dev.waggle.model.spec.Payload;
 import java.util.Optional;
 
 /**
- * What a write brings besides its path.
+ * The body and headers of a write request.
  *
- * @param version of the API that the client speaks
- * @param versionNamed whether the client has it in its path
+ * @param version the client's API version
+ * @param versionNamed whether the path names the version
  * @param registryAuth credentials for pulling
- * @param amongOthers whether it is one of {@link Requests}, and may name what an earlier one
- *     creates
+ * @param amongOthers whether it is part of {@link Requests}, and may refer to objects created there
  */
 public record Sent(
     Payload body,

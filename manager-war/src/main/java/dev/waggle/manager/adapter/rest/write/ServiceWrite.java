@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public record ServiceWrite(
     Command<ServiceId> command, ServiceSpec sent, @Nullable List<String> warnings) {
 
-  /** What adds the digest to an image for clients that leave that to the server. */
+  /** Adds the digest to an image, for clients that leave that to the server. */
   public interface Pinning {
     Pinning NONE = (spec, stored, auth) -> new PinnedSpec(spec, null);
 
@@ -83,7 +83,7 @@ public record ServiceWrite(
         .warning(ServiceWarnings.of(asked, wanted));
   }
 
-  /** The same with further warnings. */
+  /** Returns a copy with further warnings. */
   public ServiceWrite warning(List<String> more) {
     return more.isEmpty()
         ? this

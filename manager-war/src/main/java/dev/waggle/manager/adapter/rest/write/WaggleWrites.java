@@ -18,7 +18,7 @@ public final class WaggleWrites {
 
   private WaggleWrites() {}
 
-  /** Of an operator's request; only an administrator may roll back to any spec. */
+  /** Parses an operator's service update. Only an administrator may roll back to any spec. */
   public static Command<ServiceId> updateService(String id, byte[] body, boolean administrator) {
     Fields fields = Fields.of(body, "Replicas", "Image", "Force", "Rollback", VERSION);
     ServiceAdjustment change =

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The writes that may stand in {@link Requests}, each with what its own resource calls. */
+/** The routes allowed in {@link Requests}, each with the command that its resource uses. */
 final class WriteTable {
 
   /**
@@ -48,18 +48,18 @@ final class WriteTable {
    * One route.
    *
    * @param status that the route answers with
-   * @param command whose result is the id of what it created, else empty
+   * @param command builds a command that returns the id of the created object, or ""
    */
   record Row(String method, String path, int status, Function<Call, Command<String>> command) {
 
-    /** Whether a plan of it tells nothing of secrets or specs, so that any role may have one. */
+    /** Whether any role may plan this write, because its plan reveals no secrets or specs. */
     boolean isOpenToPlan() {
       return method.equals(DELETE)
           || path.equals(Paths.UPDATE_SERVICE)
           || path.equals(Paths.UPDATE_NODE);
     }
 
-    /** The raw id in a path of this route, or the empty text; absent for another route's. */
+    /** Returns the path's raw id, or "" if the route has none. Empty if the path doesn't match. */
     Optional<String> idIn(String sentPath) {
       Matcher matcher = Pattern.compile(path.replace("{id}", "([^/]+)")).matcher(sentPath);
       return matcher.matches()
@@ -122,7 +122,7 @@ final class WriteTable {
     return ServiceWrite.update(call.id(), options, call.sent(), Pinning.NONE).command();
   }
 
-  /** For a request of its own the gate finds the id, also among the engine's networks. */
+  /** Resolves the reference here. For a single request, the gate does that. */
   private static Command<NetworkId> removeNetwork(String reference) {
     return (draft, context) ->
         References.network(draft.state(), reference)
