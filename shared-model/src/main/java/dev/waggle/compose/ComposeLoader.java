@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Loads a stack. Each fault of its files is a note, never an exception. Files and variables come
- * only from the sources; the request says which files and profiles are wanted.
+ * Loads a stack from Compose files. Errors in the files become notes, never exceptions. Files and
+ * variables come only from the sources; the request selects the files and profiles.
  */
 public final class ComposeLoader {
   /**
@@ -45,7 +45,7 @@ public final class ComposeLoader {
   }
 
   /**
-   * @param bound relative paths that are binds already: a file that tasks write becomes no config
+   * @param bound relative paths that earlier deploys bind-mounted. Writable ones stay binds
    */
   public static Loaded load(
       String name, Dialect dialect, StackSource request, Sources sources, Set<String> bound) {

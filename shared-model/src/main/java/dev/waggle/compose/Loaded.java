@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a stack's files ask for. With an error among the notes, the specs are incomplete.
+ * The result of loading a stack. With an error among the notes, the specs are incomplete.
  *
  * @param missing files and required variables that were not there; each has an error, too
  * @param places where each service is defined, by its name in the swarm, as a note without text

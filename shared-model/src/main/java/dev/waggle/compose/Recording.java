@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Reads each input once, within a request's limits, and records what was there and what not. */
+/** Reads each input once, within a request's limits, and records found and missing inputs. */
 final class Recording implements Inputs {
   private static final int MOST_FILES = 200;
 
-  /** As base64 they fit into a request of 8 MB. */
+  /** In base64, this many bytes fit into a request of 8 MB. */
   private static final int MOST_BYTES = 5 << 20;
 
   final Map<String, Payload> files = new TreeMap<>();
@@ -86,7 +86,7 @@ final class Recording implements Inputs {
     return file(at, path, mostBytes, Need.PROBE);
   }
 
-  /** A manager sees no links: it would make a config of each mounted file that it gets. */
+  /** A manager cannot see symlinks: it would turn any mounted file it receives into a config. */
   void refuseSentLinks() {
     linkedOut.keySet().retainAll(files.keySet());
     for (Node bind : linkedOut.values()) {

@@ -6,15 +6,15 @@ import dev.waggle.model.stack.StackSource;
 import java.util.Map;
 import java.util.Optional;
 
-/** All that the loader may read. Paths are normalized, and relative to the project or absolute. */
+/** The loader's files and variables. Paths are normalized, and project-relative or absolute. */
 public interface Sources {
-  /** What is at a path. */
+  /** The result of reading a path. */
   sealed interface Entry {}
 
   /** A file within the size that was asked for. */
   record Content(Payload bytes) implements Entry {}
 
-  /** Why there are no bytes. */
+  /** Why a file could not be read. */
   enum Absent implements Entry {
     MISSING,
     NO_FILE,
@@ -31,12 +31,12 @@ public interface Sources {
     return Optional.empty();
   }
 
-  /** Whether the path is known to lead out of the project, as a link can. */
+  /** Whether the path is known to lead out of the project, such as by a symlink. */
   default boolean isOutside(String path) {
     return false;
   }
 
-  /** Only what was sent. */
+  /** Returns sources that hold only the files and variables of a request. */
   static Sources of(StackSource sent) {
     return of(sent, Map.of());
   }

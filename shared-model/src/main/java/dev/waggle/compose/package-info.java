@@ -1,6 +1,4 @@
-/**
- * Compose files become Docker's specs. Nothing here reads a file, the environment or the network.
- */
+/** Loads Compose files into Docker's specs, without access to disk, environment or network. */
 @NullMarked
 package dev.waggle.compose;
 

@@ -14,24 +14,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What an agent says to the leader. */
+/** A message from an agent to the leader. */
 public sealed interface AgentMessage {
-  /** Number of the form of all messages; a manager that does not know it refuses the session. */
+  /** The protocol version. A manager refuses a session with an unknown one. */
   int FORMAT = 1;
 
   /**
-   * Opens a session.
+   * Opens a session. Older versions omit the last four components.
    *
-   * @param processId random, made at each start of the agent's process
-   * @param bootId the kernel's; empty where there is none
-   * @param probeAddress host and port where the node's kernel answers a connect, accepted or not
-   * @param life the only life of the swarm whose managers it follows now, as the number of its
-   *     epoch; empty if it follows any, as older versions do
-   * @param trust the mark of the credentials on its disk; empty from older versions
-   * @param readsFormat the newest format of the state that its version reads; empty from older
-   *     versions
-   * @param table of the network table that it holds; empty if it wants the whole, and from older
-   *     versions
+   * @param processId random, generated at each start of the agent's process
+   * @param bootId the kernel's boot id, if it has one
+   * @param probeAddress host and port where the node's kernel accepts or refuses a TCP connect
+   * @param life the only epoch whose managers the agent follows now; empty if it follows any
+   * @param trust the trust mark of the credentials on the node's disk
+   * @param readsFormat the newest state format that the node's version reads
+   * @param table the digest of the network table that the agent holds; empty to get the whole table
    */
   @RecordBuilder
   record Hello(
@@ -47,7 +44,7 @@ public sealed interface AgentMessage {
       Optional<TableDigest> table)
       implements AgentMessage, AgentMessageHelloBuilder.With {
 
-    /** One of this version that follows whoever leads. */
+    /** Creates the hello of a current agent that follows a leader of any epoch. */
     public Hello(
         int format,
         NodeId nodeId,
@@ -68,28 +65,26 @@ public sealed interface AgentMessage {
           Optional.empty());
     }
 
-    /** The same from a node that follows that life only. */
+    /** Returns a copy for an agent that follows only the given epoch. */
     public Hello following(OptionalLong only) {
       return withLife(only);
     }
   }
 
   /**
-   * Keeps a session alive.
+   * Keeps a session alive. Older versions may omit {@code remark} and all later components.
    *
-   * @param sequence of the last assignment message that was taken
-   * @param refused what was held when a message from below it was refused; empty if none was
-   * @param notReady why the node can take no task now; empty if it can
-   * @param beside other nodes of which the engine has containers, in the order of their ids
-   * @param remark what the operator is to know though the node can take tasks; empty for nothing,
-   *     and from older versions
-   * @param network empty from older versions, and until the agent has checked its host
-   * @param faults empty for none, and from older versions
-   * @param images empty while it has no question, and from older versions
-   * @param usage empty unless there is a new sample, and from older versions
-   * @param patience how long the agent waits for a silent assignment stream; empty for 3 s, and
-   *     from older versions
-   * @param volumes empty without news of them, and from older versions
+   * @param sequence the number of the last assignment message that the agent accepted
+   * @param refused the agent's fence, if it refused a message with a lower one
+   * @param notReady why the node cannot accept tasks now; empty if it can
+   * @param beside other nodes that have containers on the same engine, sorted by id
+   * @param remark a warning for the operator that does not keep the node from accepting tasks
+   * @param network empty until the agent has checked its host
+   * @param faults empty if there are none
+   * @param images the pending query for unused images, if any
+   * @param usage empty unless there is a new sample
+   * @param patience the agent's idle timeout on the assignment stream; empty means 3 s
+   * @param volumes new outcomes of cluster volume orders, if any
    */
   record Heartbeat(
       long sequence,
@@ -104,14 +99,13 @@ public sealed interface AgentMessage {
       Optional<Duration> patience,
       Optional<List<VolumeOutcome>> volumes)
       implements AgentMessage {
-    /** A manager refuses more: it parses on a thread that other connections need. */
+    /** The size limit. A manager parses heartbeats on a thread that other connections share. */
     public static final int MOST_BYTES = 256 << 10;
 
     public Heartbeat {
       beside = Copies.of(beside);
     }
 
-    /** One without faults. */
     public Heartbeat(
         long sequence,
         Optional<Fence> refused,
@@ -133,7 +127,6 @@ public sealed interface AgentMessage {
           Optional.empty());
     }
 
-    /** The same with what keeps the node from serving. */
     public Heartbeat with(NodeFaults found) {
       Optional<NodeFaults> any = Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE));
       return new Heartbeat(
@@ -174,7 +167,6 @@ public sealed interface AgentMessage {
           Optional.of(outcomes).filter(all -> !all.isEmpty()));
     }
 
-    /** One that says nothing of networks. */
     public Heartbeat(
         long sequence,
         Optional<Fence> refused,
@@ -184,7 +176,6 @@ public sealed interface AgentMessage {
       this(sequence, refused, notReady, beside, remark, Optional.empty());
     }
 
-    /** One without a remark. */
     public Heartbeat(
         long sequence, Optional<Fence> refused, Optional<String> notReady, List<NodeId> beside) {
       this(sequence, refused, notReady, beside, Optional.empty());
@@ -192,14 +183,12 @@ public sealed interface AgentMessage {
   }
 
   /**
-   * Newest statuses. Each session begins with one that names every task the agent has.
+   * Reports task statuses. The first report of a session lists all of the agent's tasks.
    *
-   * @param full whether it does. No manager reads it; it stays in the form that released managers
-   *     know.
-   * @param farewell why this is the last that is heard of the agent; empty if it is not. Older
-   *     managers pass over it.
-   * @param shutdown whether it stops because its machine does. More reports follow. Older managers
-   *     see only the farewell
+   * @param full whether all tasks are listed. Unused, but part of the released format
+   * @param farewell why the agent is about to go away, if it is. Older managers ignore it
+   * @param shutdown whether the agent stops because its machine shuts down. More reports follow.
+   *     Older managers see only the farewell
    */
   record Statuses(
       boolean full,
@@ -215,7 +204,6 @@ public sealed interface AgentMessage {
       this(full, updates, farewell, Optional.empty());
     }
 
-    /** Not the last. */
     public Statuses(boolean full, List<TaskStatusUpdate> updates) {
       this(full, updates, Optional.empty());
     }

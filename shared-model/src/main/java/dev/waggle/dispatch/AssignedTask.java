@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A task as its node is told of it.
+ * A task as the leader sends it to its node.
  *
- * @param task with its spec filled in
- * @param serviceName name of the service when the task was made
- * @param serviceLabels those of the service when the task was made
- * @param ports published ports of the service, numbers filled in
- * @param registryAuth credentials for pulling, of a registry secret or the client: base64 of JSON
- * @param run as the leader has checked them. An older leader passes the label on unchecked, so no
- *     agent may read it
- * @param data empty if there is nothing to guard, and from older versions
+ * @param task the task, with its spec filled in
+ * @param serviceName the service's name when the task was created
+ * @param serviceLabels the service's labels when the task was created
+ * @param ports the service's published ports, with allocated numbers
+ * @param registryAuth pull credentials, from a registry secret or the client: base64 of JSON
+ * @param run the {@code docker run} options that the leader validated. Agents must not read them
+ *     from the label, which an older leader passes on unchecked
+ * @param data empty if the task has no local data to guard, and from older versions
  */
 @RecordBuilder
 public record AssignedTask(
@@ -56,7 +56,7 @@ public record AssignedTask(
     return task.desiredState();
   }
 
-  /** The same for a disk, where credentials do not belong. */
+  /** Returns a copy without registry credentials, which must not be written to disk. */
   public AssignedTask withoutCredentials() {
     return withRegistryAuth(Optional.empty());
   }

@@ -9,11 +9,11 @@ import dev.waggle.model.object.Secret;
 import java.util.List;
 
 /**
- * What changed since the message before.
+ * The changes to a node's assignments since the previous message.
  *
- * @param sequence the one of the message before, plus one
- * @param tasks new ones and ones that changed
- * @param removedTasks to be stopped and removed
+ * @param sequence the previous message's number plus one
+ * @param tasks new and changed tasks
+ * @param removedTasks tasks to stop and remove
  */
 public record AssignmentChange(
     Fence fence,
@@ -40,7 +40,6 @@ public record AssignmentChange(
         fence, sequence, tasks, removed, List.of(), List.of(), List.of(), List.of());
   }
 
-  /** Whether it changes nothing. */
   public boolean isEmpty() {
     return tasks.isEmpty()
         && removedTasks.isEmpty()

@@ -6,10 +6,10 @@ import dev.waggle.model.object.Secret;
 import java.util.List;
 
 /**
- * All that a node has to run, with the secrets and configs that it needs for that. What the agent
- * runs and this does not name is to be stopped and removed.
+ * All tasks that a node must run, with their secrets and configs. The agent stops and removes any
+ * task that is not listed.
  *
- * @param sequence number of the message in its session; the next one has the number after it
+ * @param sequence the message's number, consecutive within its session
  */
 public record AssignmentSet(
     Fence fence,

@@ -28,51 +28,45 @@ import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 
 /**
- * The size limits on what a node reports about itself and its tasks, because each manager keeps
- * that in memory for every task and node. People read it in terminals, so it also loses its control
- * characters: a text gets spaces for them, and an entry of a list is left out. Short, plain values
- * stay as they are, and a second call changes nothing.
+ * Limits the size of what a node reports about itself and its tasks, because each manager keeps it
+ * in memory for every task and node. Also removes control characters, because the reports reach
+ * terminals: in a text they become spaces, and a list entry with one is dropped. Short, printable
+ * values are unchanged, and all methods are idempotent.
  */
 public final class Brief {
-  /** Characters of a text, such as an error of the engine. */
+  /** The maximum length of a text, such as an engine error. */
   public static final int TEXT = 2_000;
 
-  /** Characters of all entries of a list, such as an engine's plugins. */
+  /** The maximum total length of a list's entries, such as an engine's plugins. */
   private static final int LIST = 16_000;
 
-  /** What an entry takes beside its texts. */
+  /** The overhead of a list entry, in characters. */
   private static final int ENTRY = 16;
 
-  /** What a published port takes, which is told for each of the two families of addresses. */
+  /** The size of a published port, which is reported once for IPv4 and once for IPv6. */
   private static final int PORT = 2 * 64;
 
-  /**
-   * Characters of a node's guests, some 300 of them: with these a report still fits a heartbeat.
-   */
+  /** The maximum length of a node's standalone containers (about 300), to fit a heartbeat. */
   private static final int GUESTS = 96_000;
 
   private static final int ADDRESSES = 16;
 
-  /** Characters of a task's anonymous volumes, some 50 of them. */
+  /** The maximum total length of a task's anonymous volume names (about 50). */
   private static final int MAX_VOLUME_CHARS = 4_000;
 
-  /** The one value that has lines. */
+  /** PEM certificates are the only value that may contain line breaks. */
   private static final Pattern PEM =
       Pattern.compile(
           "(?:-----BEGIN CERTIFICATE-----\\n[A-Za-z0-9+/=\\n]++-----END CERTIFICATE-----\\n?)++");
 
   private Brief() {}
 
-  /** A text as one line; its beginning if it is too long. */
+  /** Returns the text as one line, truncated if it is too long. */
   public static String text(String said) {
     return Printable.line(Printable.cut(said, TEXT));
   }
 
-  /**
-   * A task's status.
-   *
-   * @param ports how many its service publishes: what a task tells of them has that much more room
-   */
+  /** Limits a task's status. Each of the service's published {@code ports} raises the limit. */
   public static TaskStatus status(TaskStatus said, int ports) {
     int room = LIST + ports * PORT;
     return new TaskStatus(
@@ -98,7 +92,6 @@ public final class Brief {
             .map(ContainerStatus.Bookkeeping::new));
   }
 
-  /** What a node says when it opens a session. */
   public static Hello hello(Hello said) {
     return new Hello(
         said.format(),
@@ -113,7 +106,7 @@ public final class Brief {
         said.table().filter(TableDigest::isWellFormed));
   }
 
-  /** What a node says of networks; a trouble tells if that is not all. */
+  /** Limits a network report, and adds a warning to it if containers or subnets were dropped. */
   public static NetworkReport network(NetworkReport said) {
     List<MemberRow> guests = fitting(said.guests(), GUESTS, guest -> guest.toString().length());
     List<String> used = fitting(said.used(), subnet -> ENTRY + subnet.length());
@@ -216,7 +209,7 @@ public final class Brief {
     return all.stream().filter(Brief::isPlain).toList();
   }
 
-  /** Unknown fields are kept as JSON, where a control character hides behind a backslash. */
+  /** Unknown fields are kept as JSON, where a control character appears as a backslash escape. */
   private static boolean isPlain(Object entry) {
     String text = entry.toString();
     return Printable.is(text) && text.indexOf('\\') < 0;
@@ -226,7 +219,7 @@ public final class Brief {
     return fitting(all, LIST, size);
   }
 
-  /** The entries, in their order, that there is room for. */
+  /** Returns the entries that fit into {@code room}, in their order. */
   private static <T> List<T> fitting(List<T> all, int room, ToIntFunction<T> size) {
     List<T> kept = new ArrayList<>();
     int left = room;

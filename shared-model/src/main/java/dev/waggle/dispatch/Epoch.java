@@ -1,10 +1,10 @@
 package dev.waggle.dispatch;
 
 /**
- * Which life of a swarm: it begins anew each time that the swarm is made from one manager's data.
+ * A generation of a swarm. A new one starts when the swarm is recreated from one manager's data.
  *
- * @param count grows with each new life; assignments are fenced by it
- * @param nonce random, so that two lives begun apart from each other never take each other for one
+ * @param count increases with each epoch; assignments are fenced by it
+ * @param nonce random, to distinguish two epochs that started independently with the same count
  */
 public record Epoch(long count, String nonce) {
   public Epoch {
@@ -13,7 +13,7 @@ public record Epoch(long count, String nonce) {
     }
   }
 
-  /** As it stands in the name of the Raft group. */
+  /** This text is part of the Raft group's name. */
   @Override
   public String toString() {
     return count + "-" + nonce;

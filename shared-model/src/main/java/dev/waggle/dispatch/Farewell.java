@@ -1,9 +1,9 @@
 package dev.waggle.dispatch;
 
-/** Why an agent is about to fall silent. */
+/** Why an agent is about to stop reporting. */
 public enum Farewell {
-  /** Its process was told to stop, for an upgrade say: it comes back, its containers run on. */
+  /** The agent stops, such as for an upgrade. It will return, and its containers keep running. */
   STOPPING,
-  /** Its node has left the swarm: it stops its containers and never comes back. */
+  /** The node has left the swarm. The agent stops its containers and never returns. */
   LEAVING
 }

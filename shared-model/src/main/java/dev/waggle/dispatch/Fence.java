@@ -3,15 +3,15 @@ package dev.waggle.dispatch;
 import dev.waggle.model.id.ClusterId;
 
 /**
- * Where an assignment message comes from. Within one swarm, fences are ordered by epoch, term and
- * index; an agent takes nothing from below the highest one that it has seen.
+ * The fencing token of an assignment message. Within one swarm, fences are ordered by epoch, term
+ * and index. An agent ignores messages below the highest fence that it has seen.
  *
- * @param epoch counts the times that the swarm was started anew from one manager
- * @param term of the leader that sent the message
- * @param index of the state that the message was made from
+ * @param epoch increases each time that the swarm is recreated from one manager
+ * @param term the Raft term of the leader that sent the message
+ * @param index the log index of the state that the message was computed from
  */
 public record Fence(ClusterId swarm, long epoch, long term, long index) {
-  /** Whether this one comes from before {@code other} in the same swarm. */
+  /** Whether this fence is older than {@code other}, which must be of the same swarm. */
   public boolean isBelow(Fence other) {
     if (epoch != other.epoch) {
       return epoch < other.epoch;

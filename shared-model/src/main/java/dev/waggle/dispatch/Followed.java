@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A node's answer to {@code GET /waggle/v1/followed}: whose commands it takes.
+ * A node's answer to {@code GET /waggle/v1/followed}: which managers it takes commands from.
  *
- * @param epoch the highest that it has followed, was asked to follow or has refused
- * @param managers all that it would contact
- * @param led the address of one of them that has a leader
+ * @param epoch the highest epoch that the node has followed, was asked to follow or has refused
+ * @param managers all managers that the node would contact
+ * @param led the address of one of these managers that has a leader
  */
 public record Followed(long epoch, List<ManagerAddress> managers, Optional<String> led) {
   public Followed {

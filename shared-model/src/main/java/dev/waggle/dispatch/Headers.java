@@ -1,13 +1,13 @@
 package dev.waggle.dispatch;
 
 /**
- * The headers that gates, servers and nodes write for each other. Each gate removes what its caller
- * may not say: the first group always, the second unless the caller is a manager.
+ * The internal HTTP headers of gates, servers and nodes. A gate strips those that its caller may
+ * not set: the first group always, the second unless the caller is a manager.
  */
 public final class Headers {
   // From a gate to the server behind it.
 
-  /** The secret of this start of the node: the server believes no request without it. */
+  /** A secret generated at each start of the node. The server trusts no request without it. */
   public static final String GATE = "X-Waggle-Gate";
 
   /** The caller as the gate knows it, by its certificate or the local socket. */
@@ -21,10 +21,10 @@ public final class Headers {
   /** The address from which the request came to the first gate. */
   public static final String PEER = "X-Waggle-Peer";
 
-  /** The caller of the gate that hands the request on. */
+  /** The original caller of a forwarded request. */
   public static final String FORWARDED_FOR = "X-Waggle-Forwarded-For";
 
-  /** How many gates have handed the request on. */
+  /** How many gates have forwarded the request. */
   public static final String HOPS = "X-Waggle-Hops";
 
   /** The request's id: each of its writes is carried out once, however often it is sent. */
@@ -41,10 +41,10 @@ public final class Headers {
   /** {@code stale}: show what this manager knows, without asking the leader. */
   public static final String READ = "X-Waggle-Read";
 
-  /** {@code leader}: hand an agent's request on to the leader, which the agent cannot reach. */
+  /** {@code leader}: forward an agent's request to the leader, which the agent cannot reach. */
   public static final String RELAY = "X-Waggle-Relay";
 
-  /** The half of a console session that is not its cookie. It goes no further than the gate. */
+  /** The second credential of a console session, beside its cookie. The gate removes it. */
   public static final String KEY = "X-Waggle-Key";
 
   // On answers.
@@ -52,10 +52,10 @@ public final class Headers {
   /** Tells the console's page that its session has lost the right to write. */
   public static final String VIEW_ONLY = "X-Waggle-View-Only";
 
-  /** To the gate, below a context root: the manager has answered, and not the server. */
+  /** Below a context root, tells the gate that the manager answered, not the app server. */
   public static final String SERVED = "X-Waggle-Served";
 
-  /** This manager has decided nothing: the next leader may be asked. */
+  /** This manager did not execute the request, so it may be retried at the next leader. */
   public static final String UNDECIDED = "X-Waggle-Undecided";
 
   /** A network that a service names and the swarm does not have. The client's host may have it. */
@@ -64,7 +64,7 @@ public final class Headers {
   /** The index of the state that a stale read shows. */
   public static final String INDEX = "X-Waggle-Index";
 
-  /** The logs that a gate is to send. On a request: the gate that hands it on will do that. */
+  /** The logs that a gate must stream. On a request: the forwarding gate will stream them. */
   public static final String LOGS = "X-Waggle-Logs";
 
   private Headers() {}

@@ -9,12 +9,12 @@ import java.util.List;
  *
  * @param number grows with each question. Heartbeats repeat a question until it is answered
  * @param images none until a leader has said that clean-up is on
- * @param removed for the history
+ * @param removed the images that the node has removed, for the history
  */
 public record ImageQuestion(long number, List<Image> images, RemovedImages removed) {
   public static final int MOST_IMAGES = 50;
 
-  /** How a heartbeat's remark tells of disk pressure. Managers search for these words. */
+  /** The text for disk pressure in a heartbeat's remark. Managers search for it. */
   public static final String DISK_PRESSURE = "the engine's disk has reached 85 %";
 
   public ImageQuestion {
@@ -24,7 +24,7 @@ public record ImageQuestion(long number, List<Image> images, RemovedImages remov
   /**
    * An image that the node has pulled.
    *
-   * @param keys of all names by which a spec may mean it, see {@code ImageReference.key}
+   * @param keys all names by which a spec may refer to it, each as an {@code ImageReference.key}
    */
   public record Image(String id, List<String> keys) {
     public Image {

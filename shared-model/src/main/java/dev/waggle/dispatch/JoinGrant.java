@@ -10,10 +10,10 @@ import java.util.Optional;
 /**
  * The answer to a {@link JoinRequest}.
  *
- * @param certificate PEM text: the node's certificate, and what leads from it to the root
+ * @param certificate PEM text: the node's certificate, followed by any intermediates
  * @param addr the node's advertised address as the leader knows it now
- * @param seat of a new manager: its raft id and the voters, without itself; empty for a worker
- * @param lock how a manager is to keep its keys; empty for a worker, and from older versions
+ * @param seat a new manager's raft id and the other voters; empty for a worker
+ * @param lock a manager's autolock setting; empty for a worker, and from older versions
  */
 public record JoinGrant(
     NodeId nodeId,
@@ -29,7 +29,6 @@ public record JoinGrant(
     managers = Copies.of(managers);
   }
 
-  /** One that says nothing of autolock. */
   public JoinGrant(
       NodeId nodeId,
       ClusterId clusterId,

@@ -5,18 +5,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * {@code POST /waggle/v1/join}: a machine asks to become a node.
+ * {@code POST /waggle/v1/join}: a machine asks to become a node. Older versions omit the last three
+ * components.
  *
- * @param token decides the role
- * @param certificateRequest PEM text. A request with the same key is the same machine asking again
- *     because it did not hear the answer
- * @param addr host and port of the node's cluster port; empty to be told by where it comes from
- * @param raftAddr host and port of its Raft port, used if it becomes a manager; empty likewise
- * @param greeting what both ports send to whoever connects while it asks, so that a manager which
- *     the others could not reach is found out before it is one; older versions say nothing
- * @param readsFormat the newest format of the state that its version reads; empty from older
- *     versions
- * @param patienceMillis how long it waits for the answer; empty from older versions
+ * @param token the join token, which decides the role
+ * @param certificateRequest PEM text. A second request with the same key counts as a retry
+ * @param addr host and port of the node's cluster port; empty to use the request's source
+ * @param raftAddr likewise for its Raft port, used if it becomes a manager
+ * @param greeting the text that both ports send on connect during the join, so that an unreachable
+ *     node is detected before it becomes a manager
+ * @param readsFormat the newest state format that the node's version reads
+ * @param patienceMillis the node's timeout for this request
  */
 public record JoinRequest(
     String token,
@@ -29,7 +28,7 @@ public record JoinRequest(
     OptionalLong readsFormat,
     OptionalLong patienceMillis) {
 
-  /** As older versions ask: nobody greets. */
+  /** Creates a request as older versions send it. */
   public JoinRequest(
       String token,
       String certificateRequest,

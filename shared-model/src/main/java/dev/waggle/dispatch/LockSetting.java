@@ -6,29 +6,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a swarm says of autolock at one point of its log.
+ * The swarm's autolock setting at one log index.
  *
- * @param key the unlock key as people type it, a secret; empty while autolock is off
- * @param epoch number of the swarm's epoch
- * @param index version of the cluster object that says so
- * @param heldKeys secrets that open the disk, too, until the key is fetched. In a new swarm that is
- *     the key itself
+ * @param key the unlock key as users type it, a secret; empty while autolock is off
+ * @param epoch the number of the swarm's epoch
+ * @param index the version of the cluster object that holds the setting
+ * @param heldKeys secret keys that also unlock the disk until a user has fetched {@code key}. In a
+ *     new swarm that is the key itself
  */
 public record LockSetting(Optional<String> key, long epoch, long index, List<String> heldKeys) {
 
-  /** Off, and older than anything that a log says. */
+  /** Autolock is off. Older than any setting from the log. */
   public static final LockSetting NONE = new LockSetting(Optional.empty(), 0, 0);
 
   public LockSetting {
     heldKeys = Copies.of(heldKeys);
   }
 
-  /** With a key that has been fetched, or none. */
   public LockSetting(Optional<String> key, long epoch, long index) {
     this(key, epoch, index, List.of());
   }
 
-  /** No disk is locked before somebody has a key. */
+  /** Returns the cluster's setting. Autolock counts as off until a user has fetched a key. */
   public static LockSetting of(Cluster cluster) {
     Cluster.Bookkeeping kept = cluster.bookkeeping();
     boolean open = kept.heldUnlockKeys().contains("");

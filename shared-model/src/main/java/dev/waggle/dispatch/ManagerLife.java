@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a manager tells a node that asks which life of the swarm it is in. Older versions tell and
- * read the first two only, which are the {@link Epoch}.
+ * A manager's answer to a node that asks for its epoch. Older versions send and read only the first
+ * two components, which are the {@link Epoch}.
  *
- * @param led whether it has a leader; empty from an older version, which may have one
- * @param lastTerm of the last entry of its log; 0 if it takes no part in the log
- * @param lastIndex of that entry
- * @param notOurs lives that were begun apart from this one, while it had a leader
- * @param removed whether the node that asks was removed from the swarm
+ * @param led whether the manager has a leader; empty from an older version, which may have one
+ * @param lastTerm the term of its last log entry; 0 if it is not a Raft member
+ * @param lastIndex the index of that entry
+ * @param notOurs rival epochs, which started while this one had a leader
+ * @param removed whether the asking node was removed from the swarm
  * @param logFault what is wrong with its log; empty if nothing is, and from an older version
  */
 public record ManagerLife(
@@ -26,7 +26,7 @@ public record ManagerLife(
     Optional<LogFault> logFault) {
 
   /**
-   * A fault of a manager's log. With neither component the log has stopped, as on a full disk.
+   * A fault of a manager's log. If neither is set, the log has stopped, as on a full disk.
    *
    * @param setAside whether the log was damaged and is moved aside
    * @param lost the last entry, if only that is damaged
@@ -44,7 +44,6 @@ public record ManagerLife(
     notOurs = Copies.of(notOurs);
   }
 
-  /** Whether it says that it has a leader. */
   public boolean hasLeader() {
     return led.orElse(false);
   }

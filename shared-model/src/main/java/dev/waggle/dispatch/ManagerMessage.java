@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the leader says to an agent. */
+/** A message from the leader to an agent. */
 public sealed interface ManagerMessage {
   /**
    * A session is open.
    *
    * @param heartbeatPeriod time between two heartbeats of the agent
    * @param managers all managers of the swarm
-   * @param nodes how many the swarm has; an older manager does not say
+   * @param nodes the number of nodes in the swarm; empty from older versions
    * @param heartbeatStream whether the leader takes heartbeats on a stream; false from older
    *     versions
    */
@@ -36,7 +36,7 @@ public sealed interface ManagerMessage {
       managers = Copies.of(managers);
     }
 
-    /** As an older manager says it. */
+    /** Creates the message as older managers send it. */
     public SessionStarted(
         int format, SessionId sessionId, Duration heartbeatPeriod, List<ManagerAddress> managers) {
       this(format, sessionId, heartbeatPeriod, managers, Optional.empty(), false);
@@ -46,19 +46,18 @@ public sealed interface ManagerMessage {
   /** The first message of an assignment stream, and the first after a gap. */
   record Complete(AssignmentSet set) implements ManagerMessage {}
 
-  /** A later one. */
+  /** The assignment changes since the previous message. */
   record Incremental(AssignmentChange change) implements ManagerMessage {}
 
   /**
    * The network table: first the whole, then changes. Sent only in a session whose heartbeats
    * report on networks.
    *
-   * @param whole whether {@code put} takes the place of all that the node holds
+   * @param whole whether {@code put} replaces the node's entire table
    * @param removed ids of rows
    * @param kept buckets that a whole table leaves out, because the digest in the session's {@link
    *     AgentMessage.Hello} shows that the node has them; only in the session's first table
-   * @param unhurried whether the node is to confirm it within a second, and not at once; false from
-   *     older versions
+   * @param unhurried whether the node may take a second to confirm; false from older versions
    */
   record Networks(
       Fence fence,
@@ -73,13 +72,13 @@ public sealed interface ManagerMessage {
       kept = Copies.of(kept);
     }
 
-    /** One that leaves nothing out, to be confirmed at once. */
+    /** Creates a message that omits no buckets and must be confirmed at once. */
     public Networks(Fence fence, boolean whole, NetworkTable put, List<String> removed) {
       this(fence, whole, put, removed, List.of(), false);
     }
 
     /**
-     * The same with the rows that it leaves out.
+     * Returns a copy that includes the rows of the omitted buckets.
      *
      * @param offered the table whose digest opened the session
      */
@@ -88,9 +87,7 @@ public sealed interface ManagerMessage {
       return new Networks(fence, whole, all, removed, List.of(), unhurried);
     }
 
-    /**
-     * The table after this message. For one that keeps buckets, {@code held} is the offered one.
-     */
+    /** Returns the updated table. If buckets are omitted, {@code held} is the offered table. */
     public NetworkTable appliedTo(NetworkTable held) {
       return (whole ? TableDigest.rowsIn(held, kept) : held).changed(put, removed);
     }
@@ -100,18 +97,18 @@ public sealed interface ManagerMessage {
     }
   }
 
-  /** Another message, compressed by {@code Packing}. Only on a stream that was asked for so. */
+  /** Another message, compressed by {@code Packing}. Sent only if the agent asked for this. */
   record Packed(Payload deflated) implements ManagerMessage {}
 
   /**
-   * {@link Networks} in the lean form. Only on a stream that was asked for so.
+   * {@link Networks} in the compact column encoding. Sent only if the agent asked for this.
    *
    * @param deflated the CBOR of a {@code LeanTable}
    * @param random the ids of its members
    */
   record Lean(Payload deflated, Payload random) implements ManagerMessage {}
 
-  /** Sent every second, or less often to a patient agent. No version reads its sequence. */
+  /** Sent every second, or less often if the agent's timeout allows. The sequence is unused. */
   record KeepAlive(long sequence) implements ManagerMessage {}
 
   /** The managers of the swarm changed. */
@@ -122,15 +119,15 @@ public sealed interface ManagerMessage {
   }
 
   /**
-   * The node's role now: a node with another certificate asks for the next one.
+   * The node's current role. A node whose certificate does not match renews it.
    *
-   * @param trust the mark of the credentials that it is to fetch now, in a root rotation
+   * @param trust during a root rotation, the trust mark of the credentials to fetch now
    */
   record RoleAssigned(Role role, Optional<String> trust) implements ManagerMessage {}
 
   /**
-   * Nodes that the agent has named beside itself and that are no longer part of the swarm: what is
-   * left of them on its engine is to be stopped and removed.
+   * Nodes that share the agent's engine and are no longer in the swarm. The agent must stop and
+   * remove their remaining containers.
    */
   record NodesGone(Fence fence, List<NodeId> nodes) implements ManagerMessage {
     public NodesGone {
@@ -152,10 +149,10 @@ public sealed interface ManagerMessage {
   }
 
   /**
-   * All orders about cluster volumes, in place of those before. Only for a node with a CSI plugin
-   * or an order, so older versions never get it.
+   * All orders for cluster volumes, replacing the previous ones. Sent only to a node with a CSI
+   * plugin or an order, so older versions never get it.
    *
-   * @param secrets those of the orders, by name
+   * @param secrets the secrets that the orders use, by name
    */
   record Volumes(Fence fence, List<VolumeOrder> orders, Map<String, Payload> secrets)
       implements ManagerMessage {
@@ -166,24 +163,20 @@ public sealed interface ManagerMessage {
   }
 
   /**
-   * The node is no longer part of the swarm: its tasks are to be stopped and removed.
+   * The node is no longer in the swarm, and must stop and remove its tasks.
    *
-   * @param fence where that comes from; older managers do not say it
+   * @param fence empty from older managers
    */
   record NodeRemoved(Optional<Fence> fence) implements ManagerMessage {}
 
   /**
-   * This swarm was made anew, and the node follows the managers from before: it may come once it
-   * has found no leader of those for a minute.
+   * The swarm was recreated, and the node still follows the managers of an earlier epoch. It may
+   * switch once it has found no leader among those for a minute.
    *
-   * @param life which one this is
+   * @param life the number of the sender's epoch
    */
   record LaterLife(long life) implements ManagerMessage {}
 
-  /**
-   * The manager that was asked does not lead.
-   *
-   * @param leader who does
-   */
+  /** Redirects the agent from a follower to the leader. */
   record NotLeader(ManagerAddress leader) implements ManagerMessage {}
 }

@@ -5,15 +5,15 @@ import dev.waggle.model.object.TrustMark;
 /**
  * The three files of a node's mutual TLS, as PEM text.
  *
- * @param certificate the node's certificate, then what leads from it to the root
+ * @param certificate the node's certificate, followed by any intermediates
  * @param key PKCS #8; a secret
- * @param root what the swarm trusts
+ * @param root the swarm's root CA certificate
  */
 public record NodeCredentials(String certificate, String key, String root) {
 
   private static final String END = "-----END CERTIFICATE-----";
 
-  /** Their {@link TrustMark}. */
+  /** The {@link TrustMark} of these credentials. */
   public String trust() {
     int own = certificate.indexOf(END);
     return TrustMark.of(root, own < 0 ? "" : certificate.substring(own + END.length()));

@@ -5,12 +5,11 @@ import dev.waggle.model.meta.Copies;
 import java.util.List;
 
 /**
- * What keeps a node that is alive from serving.
+ * The faults that keep a live node from serving traffic.
  *
- * @param engineAway whether it cannot tell if its containers still run
- * @param engineGone whether its engine refuses connections, and does not keep containers through a
- *     restart
- * @param broken networks of its table that do not work on it
+ * @param engineAway whether the node cannot tell if its containers still run
+ * @param engineGone whether its engine refuses connections and has no live restore
+ * @param broken the networks of its table that do not work on the node
  */
 public record NodeFaults(boolean engineAway, boolean engineGone, List<NetworkId> broken) {
   public static final NodeFaults NONE = new NodeFaults(false, false, List.of());
@@ -19,7 +18,7 @@ public record NodeFaults(boolean engineAway, boolean engineGone, List<NetworkId>
     broken = Copies.of(broken);
   }
 
-  /** How the error of a task begins that waits for this network. The leader goes by it. */
+  /** The error prefix of a task that waits for this network. The leader matches on it. */
   public static String waitingFor(String network) {
     return "network " + network + ": ";
   }

@@ -9,16 +9,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Who this node is, as {@code <data>/node/node.json} keeps it. The manager WAR writes it, the agent
- * WAR reads it; without the file the node is in no swarm.
+ * This node's identity, stored in {@code <data>/node/node.json}. The manager WAR writes it, and the
+ * agent WAR reads it. Without the file the node is in no swarm.
  *
- * @param format number of the file's form
- * @param epoch which life of the swarm
- * @param managers where to go; may be out of date, but one of them usually answers
- * @param seat of a manager; empty for a worker
- * @param notOurs lives of the swarm that were begun apart from this one, while it had a leader: it
- *     never gives way to them. Absent in directories of older versions
- * @param rehearsal whether its swarm is a rehearsal of a restore, in which the agent takes no part
+ * @param format the version of the file format
+ * @param managers the managers to contact; may be stale, but one of them usually answers
+ * @param seat a manager's Raft membership; empty for a worker
+ * @param notOurs rival epochs, which started while this one had a leader. The node never switches
+ *     to them. Absent in files of older versions
+ * @param rehearsal whether the swarm is a rehearsal of a restore, in which the agent is idle
  */
 @RecordBuilder
 public record NodeIdentity(
@@ -35,39 +34,37 @@ public record NodeIdentity(
     List<Epoch> notOurs,
     boolean rehearsal)
     implements NodeIdentityBuilder.With {
-  /** The highest form that is understood. */
+  /** The newest file format that this version reads. */
   public static final int FORMAT = 1;
 
-  /** How far the node has come. */
+  /** The stage of the node's membership. */
   public enum Stage {
-    /** The certificate is here; what follows from it is not all done. */
+    /** The node has its certificate, but the remaining steps of init or join are not finished. */
     ISSUED,
     MEMBER,
-    /** A member that became a manager; it has no seat among the voters yet. */
+    /** The node was promoted to manager, and is not a voter yet. */
     SEATING,
-    /** A manager whose data alone become the next life of the swarm; the epoch is that one's. */
+    /** The manager is recreating the swarm from its own data. The epoch is already the new one. */
     FORCING,
-    /** Nothing of the membership is to be taken up again. */
+    /** The node is leaving, and must not resume its membership after a restart. */
     LEAVING;
 
-    /** Whether the node takes part in the swarm: its tasks run on, whatever it is about to be. */
+    /** Whether the node is in the swarm, so that its tasks keep running. */
     public boolean isMember() {
       return this == MEMBER || this == SEATING || this == FORCING;
     }
   }
 
   /**
-   * Where the node is reached, each as host and port, the last one as a host.
+   * The node's addresses. The first three are host and port.
    *
-   * @param listen what the cluster port is bound to
-   * @param advertise what others are told
-   * @param raft the Raft port that others are told
-   * @param dataPath for containers' traffic; empty if it is the advertised host
-   * @param asked what is to be advertised whenever this machine has it, an address or an interface:
-   *     what the operator asked for, else where this machine's own choice was found. Absent in
-   *     directories of older versions
-   * @param elsewhere whether the advertised address never was one of this machine's: another
-   *     machine forwards its traffic
+   * @param listen the address that the cluster port binds to
+   * @param advertise the advertised address of the cluster port
+   * @param raft the advertised address of the Raft port
+   * @param dataPath the host for container traffic; empty if it is the advertised host
+   * @param asked the address or interface to advertise whenever this machine has it: the operator's
+   *     choice, or else where the address was detected. Absent in files of older versions
+   * @param elsewhere whether the advertised address was never local: another machine forwards it
    */
   public record Listeners(
       String listen,
@@ -77,14 +74,12 @@ public record NodeIdentity(
       Optional<String> asked,
       boolean elsewhere) {
 
-    /** As an older version wrote them down. */
+    /** Creates the addresses as older versions stored them. */
     public Listeners(String listen, String advertise, String raft, Optional<String> dataPath) {
       this(listen, advertise, raft, dataPath, Optional.empty(), false);
     }
 
-    /**
-     * The cluster port as this machine itself reaches it, whatever others are told: host and port.
-     */
+    /** The host and port at which this machine reaches its own cluster port. */
     public String fromHere() {
       int colon = listen.lastIndexOf(':');
       String host = listen.substring(0, colon);
@@ -98,11 +93,10 @@ public record NodeIdentity(
   }
 
   /**
-   * The place of the data directory. A copy of it has another one, which tells a cloned disk from
-   * the node itself.
+   * Identifies the data directory on disk, to distinguish a cloned disk from the original.
    *
-   * @param machine the machine's id; empty where there is none
-   * @param device only released versions compare it
+   * @param machine the machine id; empty if there is none
+   * @param device only older versions compare it
    */
   public record Place(String machine, long device, long inode) {
     /** Not known yet. */
@@ -114,7 +108,7 @@ public record NodeIdentity(
     notOurs = Copies.of(notOurs);
   }
 
-  /** One that has heard of no other life. */
+  /** Creates an identity without rival epochs, outside a rehearsal. */
   public NodeIdentity(
       int format,
       NodeId nodeId,

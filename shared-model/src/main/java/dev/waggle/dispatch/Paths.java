@@ -1,22 +1,21 @@
 package dev.waggle.dispatch;
 
 /**
- * The paths beside Docker's: what nodes ask of managers, and what operators ask of Waggle. A table
- * in the gate says for each of them to whom it is open and which manager answers.
+ * The API paths that Waggle adds to Docker's, for nodes and operators. The gate's route table
+ * defines who may call each one, and which manager answers.
  */
 public final class Paths {
-  /** Above all of them. */
   public static final String V1 = "/waggle/v1";
 
-  // What a machine asks to become and to stay a node.
+  // Joining, and renewing certificates.
   public static final String ROOT = V1 + "/ca";
   public static final String JOIN = V1 + "/join";
   public static final String RENEW = V1 + "/renew";
 
-  // What an agent asks.
+  // Requests of agents.
   public static final String AGENT = V1 + "/agent";
 
-  /** Opens a session. Below it are the session's id and one of the next three. */
+  /** Opens a session. Its sub-paths are the session id plus one of the next three names. */
   public static final String SESSION = AGENT + "/session";
 
   public static final String HEARTBEAT = "heartbeat";
@@ -29,23 +28,23 @@ public final class Paths {
   /** Offers the connection to a manager, which may call the agent on it. */
   public static final String CALL = AGENT + "/call";
 
-  // What managers ask each other.
+  // Requests between managers.
   public static final String RAFT = V1 + "/raft";
   public static final String EPOCH = RAFT + "/epoch";
   public static final String PROBE = RAFT + "/probe";
   public static final String SHOWN = RAFT + "/shown";
 
-  /** What a restored manager asks of every node. */
+  /** A restored manager calls this on every node. */
   public static final String FOLLOWED = V1 + "/followed";
 
-  // What a manager asks the leader about its own seat among the voters.
+  // Requests of a manager to the leader about its own Raft membership.
   public static final String SEAT = V1 + "/seat";
   public static final String TAKE_SEAT = SEAT + "/take";
   public static final String LEAVE_SEAT = SEAT + "/leave";
   public static final String SEAT_AGAIN = SEAT + "/again";
   public static final String SEAT_ADDRESS = SEAT + "/address";
 
-  // What operators ask.
+  // Requests of operators.
   public static final String HISTORY = V1 + "/history";
   public static final String PAST = V1 + "/past";
   public static final String VOLUMES = V1 + "/volumes";
@@ -60,7 +59,7 @@ public final class Paths {
   public static final String RESTORE = V1 + "/local/restore";
   public static final String RESTORE_PARTS = RESTORE + "/parts";
 
-  /** A path, not a field: an older node would ignore a field, and restore in earnest. */
+  /** A path, not a field: an older node would ignore a field, and run a real restore. */
   public static final String REHEARSE = RESTORE + "/rehearsal";
 
   public static final String REJOIN = V1 + "/local/rejoin";
@@ -86,15 +85,15 @@ public final class Paths {
   public static final String CONSOLE = V1 + "/console";
   public static final String CONSOLE_LINKS = CONSOLE + "/links";
 
-  /** The caller's own. */
+  /** The caller's own session. */
   public static final String CONSOLE_SESSION = CONSOLE + "/session";
 
   public static final String CONSOLE_SESSIONS = CONSOLE + "/sessions";
 
-  /** Where a manager has the leader store a change of the sessions. */
+  /** A manager calls this on the leader to store a change of the sessions. */
   public static final String CONSOLE_CHANGES = CONSOLE + "/changes";
 
-  // What would happen.
+  // Dry runs.
   public static final String PLAN = V1 + "/plan";
   public static final String WHAT_IF = V1 + "/what-if";
 

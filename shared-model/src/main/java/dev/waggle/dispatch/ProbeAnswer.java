@@ -7,7 +7,7 @@ import java.util.List;
  * {@code GET /waggle/v1/raft/probe}, between managers.
  *
  * @param answered whether the machine answers the manager that was asked
- * @param also the same for each further machine of the request; an older manager probes none
+ * @param also the results for the request's other machines; empty from an older manager
  */
 public record ProbeAnswer(boolean answered, List<Boolean> also) {
   /** How many machines one request may name. */

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param refusals the oldest first
  */
 public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
-  /** The first words of {@link #remark}, by which the leader knows it. */
+  /** The prefix of {@link #remark}, which the leader matches on. */
   public static final String REMARK = "refused to follow a restore at ";
 
   private static final int FORMAT = 2;
@@ -62,7 +62,7 @@ public record RefusedRestores(int format, NodeId node, List<Refusal> refusals) {
         FORMAT, node, refusals.stream().filter(one -> one.epoch != epoch).toList());
   }
 
-  /** For people: the last refused call, for a day. */
+  /** Returns a warning about the last refused restore, for one day after the refusal. */
   public Optional<String> remark(Instant now) {
     return refusals.stream()
         .filter(one -> one.back.isEmpty() && now.isBefore(one.at.plus(SHOWN)))

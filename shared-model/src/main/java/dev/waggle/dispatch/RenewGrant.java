@@ -9,13 +9,13 @@ import java.util.OptionalLong;
 /**
  * The answer to a {@link RenewRequest}.
  *
- * @param certificate PEM text: the node's certificate, and what leads from it to the root
- * @param root PEM text of what the swarm trusts now
- * @param epoch the life of the swarm that the answer comes from
- * @param managers where they are now
- * @param seat of a manager: its raft id and those who vote now; empty for a worker, and for a
- *     manager of an earlier life of the swarm
- * @param lock how a manager is to keep its keys; empty for a worker, and from older versions
+ * @param certificate PEM text: the node's certificate, followed by any intermediates
+ * @param root the swarm's current root CA, as PEM text
+ * @param epoch the epoch of the answering manager
+ * @param managers the current managers
+ * @param seat a manager's raft id and the current voters; empty for a worker, and for a manager of
+ *     an earlier epoch
+ * @param lock a manager's autolock setting; empty for a worker, and from older versions
  * @param demotedEpoch the epoch in which the node was last demoted, or 0; empty from older versions
  */
 public record RenewGrant(
@@ -31,7 +31,6 @@ public record RenewGrant(
     managers = Copies.of(managers);
   }
 
-  /** One that says nothing of autolock and demotions. */
   public RenewGrant(
       Role role,
       String certificate,

@@ -3,13 +3,13 @@ package dev.waggle.dispatch;
 import java.util.Optional;
 
 /**
- * {@code POST /waggle/v1/renew}: a node, known by the certificate that it shows, asks for the next
- * one, with the role that it has by now.
+ * {@code POST /waggle/v1/renew}: a node, identified by its TLS certificate, requests a new
+ * certificate for its current role.
  *
  * @param certificateRequest PEM text
- * @param raftAddr host and port where its part of the log would be reached if it is a manager
- * @param held PEM text of the certificate that it has until then: it may have missed answers. Older
- *     versions do not say so
+ * @param raftAddr host and port of the node's Raft port, used if it is a manager
+ * @param held the node's current certificate as PEM text, because it may have missed earlier
+ *     responses. Empty from older versions
  */
 public record RenewRequest(
     String certificateRequest, Optional<String> raftAddr, Optional<String> held) {}

@@ -16,7 +16,7 @@ public record RestoredManager(
     int format, NodeId node, long epoch, ManagerAddress manager, boolean asked) {
   public static final int FORMAT = 2;
 
-  /** A call counts until the node has followed its epoch. */
+  /** Whether this file is for the node, and the node has not yet followed the restored epoch. */
   public boolean isPending(NodeId self, Optional<Fence> held) {
     return node.equals(self) && epoch > held.map(Fence::epoch).orElse(0L);
   }

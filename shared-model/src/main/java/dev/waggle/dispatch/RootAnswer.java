@@ -1,8 +1,8 @@
 package dev.waggle.dispatch;
 
 /**
- * {@code GET /waggle/v1/ca}, answered to anybody: what the swarm trusts.
+ * The answer to {@code GET /waggle/v1/ca}, which needs no authentication.
  *
- * @param certificate PEM text, byte for byte what the join tokens' digest was taken of
+ * @param certificate the root CA as PEM text: exactly the bytes that the join tokens' digest covers
  */
 public record RootAnswer(String certificate) {}

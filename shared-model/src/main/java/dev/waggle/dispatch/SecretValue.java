@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the leader got from a secret's driver for one task. Nobody stores it.
+ * The result of asking a secret's driver for one task. It is never stored.
  *
  * @param error why there is no value
  * @param temporary whether the task waits and asks again; else it fails
@@ -16,7 +16,7 @@ public record SecretValue(Optional<Payload> value, String error, boolean tempora
   /** How long the leader waits for a plugin. */
   public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  /** The same with the time for the quorum and the engine. */
+  /** The timeout of the whole request, including the quorum check and the engine's calls. */
   public static final Duration WHOLE_TIMEOUT = TIMEOUT.plusSeconds(20);
 
   public static final SecretValue BUSY = later("it is busy with other tasks");
@@ -25,7 +25,7 @@ public record SecretValue(Optional<Payload> value, String error, boolean tempora
 
   private static final String REFUSED = "the plugin answered an error";
 
-  /** What an agent asks. */
+  /** An agent's request for a secret's value. */
   public record Wanted(TaskId task, SecretId secret) {}
 
   public static SecretValue of(Payload value) {
@@ -40,12 +40,12 @@ public record SecretValue(Optional<Payload> value, String error, boolean tempora
     return new SecretValue(Optional.empty(), error, true);
   }
 
-  /** With the plugin's own words. */
+  /** Returns a failure that quotes the plugin's error message. */
   public static SecretValue refused(String words) {
     return failed(REFUSED + ": " + words);
   }
 
-  /** A task's error as everybody may read it: a plugin may quote a label, a token or the value. */
+  /** Removes the plugin's message from an error: it may quote a label, a token or the secret. */
   public static String withoutPluginWords(String error) {
     int at = error.indexOf(REFUSED + ": ");
     return at < 0

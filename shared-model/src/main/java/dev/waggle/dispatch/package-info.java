@@ -1,3 +1,3 @@
-/** The protocol between manager and agent, as values; {@code dev.waggle.json} gives them bytes. */
+/** The messages between manager and agent. {@code dev.waggle.json} serializes them. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.dispatch;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON object of no known type: maps, lists, strings, numbers, booleans and nulls, in the order
- * sent. For what is only passed on or looked into, such as an engine's answers and filters.
+ * sent. For data that is only forwarded or inspected, such as an engine's answers and filters.
  */
 record AnyForm() implements Form {
   @Override

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The schemas (OpenAPI 3.0) of what {@link EngineJson#api} reads and writes, told from the codec's
- * own forms. For one thread.
+ * The schemas (OpenAPI 3.0) of what {@link EngineJson#api} reads and writes, derived from the
+ * codec's own forms. Not thread-safe.
  */
 public final class ApiSchemas {
   private static final Map<Class<?>, Map<String, Object>> SCALARS =
@@ -37,7 +37,7 @@ public final class ApiSchemas {
   private final Map<String, Object> named = new TreeMap<>();
   private final boolean answersOnly;
 
-  /** For requests and answers. No field is required: the codec takes an absent one for empty. */
+  /** Creates schemas for requests and answers. No field is required: absent reads as empty. */
   public ApiSchemas() {
     this(false);
   }
@@ -46,7 +46,7 @@ public final class ApiSchemas {
     this.answersOnly = answersOnly;
   }
 
-  /** For answers only: the fields that the codec always writes are required. */
+  /** Creates schemas for answers, which require the fields that the codec always writes. */
   public static ApiSchemas ofAnswers() {
     return new ApiSchemas(true);
   }
@@ -60,7 +60,7 @@ public final class ApiSchemas {
     return of(type, "");
   }
 
-  /** All that was referred to so far, by name. */
+  /** The schemas that were referenced so far, by name. */
   public Map<String, Object> components() {
     return new TreeMap<>(named);
   }
@@ -116,7 +116,7 @@ public final class ApiSchemas {
         : Map.of("type", "object", "properties", properties);
   }
 
-  /** A reference can have nothing beside it, so what it names is written out. */
+  /** A {@code $ref} allows no sibling keys, so a nullable reference is inlined. */
   private Map<String, Object> orNull(Map<String, Object> schema) {
     Map<?, ?> whole =
         schema.get("$ref") instanceof String to

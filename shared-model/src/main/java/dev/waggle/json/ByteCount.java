@@ -2,7 +2,7 @@ package dev.waggle.json;
 
 import java.io.OutputStream;
 
-/** Keeps nothing of what is written but how much it was. */
+/** An output stream that counts bytes and discards them. */
 final class ByteCount extends OutputStream {
   private long bytes;
 

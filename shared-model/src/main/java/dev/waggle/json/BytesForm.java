@@ -8,12 +8,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;
 
-/** Bytes: base64 text with padding; in the log as they are. A list of numbers is read, too. */
+/** Encodes bytes as padded base64, or raw in the log. Also reads a list of numbers. */
 record BytesForm(boolean payload) implements Form {
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {
-    // As text they would be in memory three times more; base64 is what JSON's generator makes of
-    // them.
+    // Stream the bytes as base64: converting them to a string would make three more copies.
     if (value instanceof Payload large
         && large.size() >= JsonParts.LARGE
         && out.getOutputTarget() instanceof JsonParts parts) {
@@ -42,7 +41,7 @@ record BytesForm(boolean payload) implements Form {
     return wrap(decode(in.getText()));
   }
 
-  /** Docker.DotNet sends the data of a secret or config so. */
+  /** Docker.DotNet sends the data of a secret or config as a list of numbers. */
   private static byte[] numbers(JsonParser in) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     while (in.nextToken() != JsonToken.END_ARRAY) {
@@ -57,7 +56,7 @@ record BytesForm(boolean payload) implements Form {
     return bytes.toByteArray();
   }
 
-  /** Line breaks are skipped, as the reference decoder does. */
+  /** Line breaks are skipped, as Go's decoder does. */
   private static byte[] decode(String text) {
     String plain = text.replace("\r", "").replace("\n", "");
     try {

@@ -4,13 +4,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.ByteArrayOutputStream;
 
-/**
- * Collects CBOR, and learns from the forms whether a reader will get the value that was written.
- */
+/** Collects CBOR, and tracks whether decoding it will return the value that was written. */
 public final class CborOutput extends ByteArrayOutputStream {
   private boolean lossless = true;
 
-  /** If not, a reader changes something of the value, or refuses it. */
+  /** False if decoding would change or reject the value. */
   public boolean isLossless() {
     return lossless;
   }
@@ -22,7 +20,7 @@ public final class CborOutput extends ByteArrayOutputStream {
     }
   }
 
-  /** The text to write. CBOR cannot hold half a surrogate pair, as of a text that was cut. */
+  /** Replaces unpaired surrogates, which truncation can leave and CBOR cannot encode. */
   static String writable(String text, JsonGenerator out) {
     String whole = out instanceof CBORGenerator ? Unicode.repaired(text) : text;
     if (!whole.equals(text)) {

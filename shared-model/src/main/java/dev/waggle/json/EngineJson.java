@@ -27,14 +27,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one codec: the Engine API's JSON for clients and agents, and CBOR with the same names for log
- * and snapshot.
+ * The codec for all data: the Engine API's JSON for clients and agents, and CBOR with the same
+ * names for log and snapshot.
  *
  * <p>Any record can be written and read, without registration: components are fields in upper camel
  * case; what is absent is left out; a record whose only component is {@code value} is that value; a
  * sealed interface of records is an object whose only key is the record's name; an enum is its
  * {@code apiName()} or name. The API's form leaves {@code bookkeeping} out and shows an {@link
- * dev.waggle.model.meta.AnswerForm} as it is answered; the log's form has everything. Thread-safe.
+ * dev.waggle.model.meta.AnswerForm} in its response form; the log's form has everything.
+ * Thread-safe.
  */
 public final class EngineJson {
   static final int MAX_NESTING = 200;
@@ -68,12 +69,12 @@ public final class EngineJson {
     this.forms = forms;
   }
 
-  /** What clients see. */
+  /** Returns the codec for API clients. */
   public static EngineJson api() {
     return API;
   }
 
-  /** What managers keep, and tell agents: bookkeeping and secrets included. */
+  /** Returns the codec for the log and for agents, which includes bookkeeping and secrets. */
   public static EngineJson log() {
     return LOG;
   }
@@ -93,24 +94,17 @@ public final class EngineJson {
     return encode(JSON, out -> write(value, out));
   }
 
-  /**
-   * {@link #toJsonBytes(Object)} of one of a sealed interface's records, with the key that says so.
-   */
+  /** Encodes a record of the sealed interface {@code as}, under the key of its type name. */
   public <T> byte[] toJsonBytes(T value, Class<? super T> as) {
     return encode(JSON, out -> forms.of(as).write(value, out));
   }
 
-  /**
-   * Writes what {@link #toJsonBytes(Object)} gives, part by part: it is never in memory as a whole.
-   * The stream stays open.
-   *
-   * @throws IOException of the stream
-   */
+  /** Streams the value as JSON, without holding all of it in memory. The stream stays open. */
   public void writeJson(Object value, OutputStream to) throws IOException {
     write(JSON, to, out -> write(value, out));
   }
 
-  /** {@link #toJsonBytes(Object, Class)} in parts, to be taken out of them. */
+  /** Like {@link #toJsonBytes(Object, Class)}, but writes into {@link JsonParts}. */
   public <T> void writeJson(T value, Class<? super T> as, JsonParts to) {
     try {
       write(JSON, to, out -> forms.of(as).write(value, out));
@@ -124,7 +118,7 @@ public final class EngineJson {
     return encode(CBOR, out -> write(value, out));
   }
 
-  /** {@link #toCbor(Object)} of one of a sealed interface's records, with the key that says so. */
+  /** Encodes a record of the sealed interface {@code as}, under the key of its type name. */
   public <T> byte[] toCbor(T value, Class<? super T> as) {
     return encode(CBOR, out -> forms.of(as).write(value, out));
   }
@@ -135,8 +129,8 @@ public final class EngineJson {
   }
 
   /**
-   * At least {@link #cborLength}. A small value is not encoded for it, and a large one is measured
-   * exactly: it may be near a limit.
+   * Returns an upper bound of {@link #cborLength}. A small value is estimated without encoding. A
+   * large one is measured exactly, because it may be near a limit.
    */
   public <T> long cborBound(T value, Class<? super T> as) {
     long bound = NAMESPACE_TAG + SizeBound.of(Forms.LOG.of(as), value);
@@ -149,8 +143,8 @@ public final class EngineJson {
   }
 
   /**
-   * {@link #toCbor(Object)} behind a first byte. It is measured before, which takes as long again,
-   * so that something large is in memory once only.
+   * Returns the byte {@code first}, followed by the value's CBOR. Measures the value first, which
+   * doubles the time, so that a large result is in memory only once.
    */
   public byte[] toCborBehind(byte first, Object value) {
     Body body = out -> write(value, out);
@@ -175,7 +169,7 @@ public final class EngineJson {
   }
 
   /**
-   * The value of JSON text in UTF-8; nothing at all and null are the type's empty value.
+   * Decodes UTF-8 JSON. Empty input and null yield the type's empty value.
    *
    * @throws MalformedJsonException if it is not JSON, not of this type, or more than one value
    */
@@ -183,11 +177,7 @@ public final class EngineJson {
     return type.cast(fromJson(json, forms.of(type)));
   }
 
-  /**
-   * {@link #fromJson(byte[], Class)} of what is still coming; read to its end, and not closed.
-   *
-   * @throws IOException of the stream
-   */
+  /** Like {@link #fromJson(byte[], Class)}. Reads the stream to its end, and leaves it open. */
   public <T> T fromJson(InputStream json, Class<T> type) throws IOException {
     try (JsonParser in = JSON.createParser(json)) {
       in.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
@@ -197,10 +187,7 @@ public final class EngineJson {
     }
   }
 
-  /**
-   * {@link #fromJson(byte[], Class)} of what a client has sent. The parser alone would take UTF-16,
-   * and sequences of bytes that UTF-8 forbids.
-   */
+  /** Decodes a client's JSON, and rejects UTF-16 and invalid UTF-8, which the parser accepts. */
   public <T> T fromClient(byte[] json, Class<T> type) {
     if (!isUtf8(json)) {
       throw new MalformedJsonException("invalid JSON: " + GoSyntax.complaint(json, NOT_UTF_8));
@@ -220,7 +207,6 @@ public final class EngineJson {
     return json.length < 2 || json[0] != 0 && json[1] != 0;
   }
 
-  /** {@link #fromJson(byte[], Class)} of text. */
   public <T> T fromJson(String json, Class<T> type) {
     return fromJson(json.getBytes(StandardCharsets.UTF_8), type);
   }
@@ -256,7 +242,6 @@ public final class EngineJson {
     return fromCbor(cbor, 0, type);
   }
 
-  /** {@link #fromCbor(byte[], Class)} of the bytes from an offset on. */
   public <T> T fromCbor(byte[] cbor, int offset, Class<T> type) {
     try (JsonParser in = CBOR.createParser(cbor, offset, cbor.length - offset)) {
       return type.cast(decode(in, forms.of(type)));
@@ -317,7 +302,7 @@ public final class EngineJson {
   private static void write(JsonFactory factory, OutputStream to, Body body) throws IOException {
     try (JsonGenerator out = factory.createGenerator(to)) {
       out.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-      // What breaks off must not look as if it were whole.
+      // Truncated output must not look like complete JSON.
       out.disable(JsonGenerator.Feature.AUTO_CLOSE_JSON_CONTENT);
       body.writeTo(out);
     }

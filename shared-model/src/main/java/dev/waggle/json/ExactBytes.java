@@ -2,7 +2,7 @@ package dev.waggle.json;
 
 import java.io.OutputStream;
 
-/** Writes into an array that is as long as what comes. */
+/** An output stream over a preallocated array of exactly the needed size. */
 final class ExactBytes extends OutputStream {
   private final byte[] bytes;
   private int at;

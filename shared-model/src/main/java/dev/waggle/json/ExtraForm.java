@@ -10,7 +10,7 @@ import java.io.StringWriter;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Fields that are not known: a map of canonical JSON texts in the log; see {@link RecordForm}. */
+/** Stores unknown fields in the log as a map of canonical JSON texts; see {@link RecordForm}. */
 record ExtraForm() implements Form {
   private static final JsonFactory JSON = new JsonFactory();
   static final Form MAP = new MapForm(KeyForm.of(String.class), ScalarForms.TEXT);
@@ -36,7 +36,7 @@ record ExtraForm() implements Form {
     return MAP.goType();
   }
 
-  /** The value at which the parser stands as text: no spaces, keys in order, numbers as sent. */
+  /** Returns the parser's current value as JSON: no spaces, sorted keys, numbers as sent. */
   static String canonical(JsonParser in) throws IOException {
     StringWriter text = new StringWriter();
     try (JsonGenerator out = JSON.createGenerator(text)) {

@@ -61,7 +61,7 @@ final class Field {
     return isExtra;
   }
 
-  /** Found on first use, so that records may contain each other. */
+  /** The form is resolved lazily, so that records may contain each other. */
   Form form() {
     Form known = form;
     if (known == null) {

@@ -3,7 +3,7 @@ package dev.waggle.json;
 import java.util.Map;
 import java.util.Set;
 
-/** Names and habits of the API's fields, told from the names of record components. */
+/** Derives the API's field names and encoding rules from the names of record components. */
 final class FieldNames {
   /** Words that are not simply capitalised. */
   private static final Map<String, String> WORDS =
@@ -28,7 +28,7 @@ final class FieldNames {
           Map.entry("cpus", "CPUs"),
           Map.entry("selinux", "SELinux"));
 
-  /** Fields that the API, or the format of released versions, names otherwise than the code. */
+  /** Fields whose name in the API or the stored format differs from the component's name. */
   private static final Map<String, String> EXCEPTIONS =
       Map.of(
           "NetworkInspect.id",
@@ -46,7 +46,7 @@ final class FieldNames {
           "InstalledPluginConfig.api",
           "Interface");
 
-  /** Written as null in answers when absent, where the reference system does so. */
+  /** Fields that answers write as null when absent, as Docker does. */
   private static final Set<String> NULL_WHEN_ABSENT =
       Set.of(
           "Privileges.credentialSpec",

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The query parameter {@code filters}: a JSON object of lists (docker-py, curl) or of maps whose
- * keys count (Go clients), mixed at will.
+ * keys are the values (Go clients), in any mix.
  */
 public final class FilterJson {
   private FilterJson() {}
@@ -30,7 +30,7 @@ public final class FilterJson {
           || !words.stream().allMatch(word -> word == null || word instanceof String)) {
         return Optional.empty();
       }
-      // Go reads null as the empty word; docker-java sends it for a node that has no name.
+      // Go reads null as the empty string; docker-java sends it for a node that has no name.
       filters.put(
           (String) filter.getKey(),
           words.stream().map(word -> Objects.toString(word, "")).toList());
@@ -38,7 +38,7 @@ public final class FilterJson {
     return Optional.of(filters);
   }
 
-  /** Null is no value, as in Go. */
+  /** Null means an empty list, as in Go. */
   private static Object values(@Nullable Object sent) {
     if (sent instanceof Map<?, ?> map) {
       return map.keySet();

@@ -4,23 +4,20 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import java.io.IOException;
 
-/** How values of one type are written and read. Immutable; used by many threads. */
+/** The serializer and deserializer of one type. Immutable and thread-safe. */
 interface Form {
   void write(Object value, JsonGenerator out) throws IOException;
 
-  /**
-   * Reads the value at which the parser stands, which is not null, and leaves it at that value's
-   * last token.
-   */
+  /** Reads the parser's current non-null value, and leaves the parser at its last token. */
   Object read(JsonParser in) throws IOException;
 
   /**
-   * What a field has that is missing or null: Go's zero value.
+   * Returns the value of a missing or null field: Go's zero value.
    *
    * @throws MalformedJsonException if the type has none
    */
   Object absent();
 
-  /** The name of this type in the reference decoder's error texts. */
+  /** The Go name of this type, as Docker's error messages have it. */
   String goType();
 }

@@ -14,12 +14,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** The forms of one flavour, found by reflection on first use; no class is registered anywhere. */
+/** The cache of {@link Form}s for the API or the log, built by reflection on first use. */
 final class Forms {
-  /** The API's form: JSON, without what only managers know. */
+  /** The API's forms, which omit the managers' bookkeeping. */
   static final Forms API = new Forms(false);
 
-  /** The log's form: everything, compact. */
+  /** The log's forms, which are complete and compact. */
   static final Forms LOG = new Forms(true);
 
   private final boolean log;
@@ -33,7 +33,7 @@ final class Forms {
     return log;
   }
 
-  /** The form of a class that needs nothing told about its type arguments. */
+  /** Returns the form of a class without type arguments. */
   Form of(Class<?> type) {
     Form known = byClass.get(type);
     if (known != null) {

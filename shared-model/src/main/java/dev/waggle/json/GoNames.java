@@ -2,7 +2,7 @@ package dev.waggle.json;
 
 import java.util.Map;
 
-/** What the reference system calls our records; its error texts carry these names. */
+/** The names of Docker's Go types for our records, as they appear in its error messages. */
 final class GoNames {
   private static final Map<String, String> STRUCTS =
       Map.ofEntries(

@@ -3,8 +3,8 @@ package dev.waggle.json;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What the reference decoder says about bytes that are not JSON: the character that does not fit
- * and what was expected there. Runs only after another parser has refused the bytes.
+ * Reproduces Go's error message for invalid JSON: the offending character, and what was expected.
+ * Runs only after Jackson has rejected the input.
  */
 final class GoSyntax {
   private static final int MAX_DEPTH = EngineJson.MAX_NESTING;
@@ -17,9 +17,9 @@ final class GoSyntax {
     this.text = text;
   }
 
-  /** The complaint, or {@code otherwise} if the syntax is correct after all. */
+  /** Returns Go's error message, or {@code otherwise} if the syntax is valid. */
   static String complaint(byte[] json, String otherwise) {
-    // Go names the byte that does not fit, not the character that begins with it.
+    // Go reports the offending byte, not the character that starts with it.
     GoSyntax scan = new GoSyntax(new String(json, StandardCharsets.ISO_8859_1));
     try {
       scan.value();

@@ -12,14 +12,14 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 /**
- * Text that is written at once and handed out part by part. A large payload in it becomes text only
- * when its turn comes: until then the text takes no more than what is said beside it.
+ * JSON that is written at once and read back in chunks. A large payload is base64-encoded only as
+ * its chunks are read, so it takes no extra memory until then.
  */
 public final class JsonParts extends OutputStream implements Iterator<byte[]> {
-  /** A payload that is smaller is text at once. */
+  /** Smaller payloads are encoded immediately. */
   static final int LARGE = 16 * 1024;
 
-  /** Of a payload in one part; a multiple of three, so that base64 fills up at its end only. */
+  /** Payload bytes per chunk. A multiple of three, so that only the last chunk is padded. */
   private static final int PART = 48 * 1024;
 
   private final Deque<Object> parts = new ArrayDeque<>();
@@ -37,7 +37,7 @@ public final class JsonParts extends OutputStream implements Iterator<byte[]> {
     text.write(bytes, offset, length);
   }
 
-  /** The payload's base64 text stands here. */
+  /** Inserts the payload at the current position, to be encoded when it is read. */
   void writeLater(Payload large) {
     endText();
     parts.add(large);

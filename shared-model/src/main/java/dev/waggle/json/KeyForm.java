@@ -4,7 +4,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.function.Function;
 
-/** How the keys of a map are written: text, identities, words or numbers. */
+/** How the keys of a map are written: strings, ids, enums or numbers. */
 record KeyForm(Function<Object, String> write, Function<String, Object> read) {
   static KeyForm of(Class<?> type) {
     if (type == String.class) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** A list in its order; null among its elements is the element's zero value. */
+/** Encodes a list as an array. A null element reads as the zero value. */
 record ListForm(Form element) implements Form {
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {

@@ -1,8 +1,6 @@
 package dev.waggle.json;
 
-/**
- * Bytes that are not what was asked for. The message is in the words that Docker's clients know.
- */
+/** The input does not decode to the requested type. The message matches Docker's. */
 public final class MalformedJsonException extends RuntimeException {
   public MalformedJsonException(String message) {
     super(message);

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A map as an object; null for a value is the value's zero. */
+/** Encodes a map as an object. A null value reads as the zero value. */
 record MapForm(KeyForm key, Form element) implements Form {
   @Override
   public void write(Object value, JsonGenerator out) throws IOException {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A value of another type than its place asks for; collects the path to it on the way out. */
+/** A JSON value has the wrong type. Collects the field path while it propagates. */
 final class Mismatch extends RuntimeException {
   private final String found;
   private final String goType;
@@ -18,17 +18,17 @@ final class Mismatch extends RuntimeException {
     this.goType = goType;
   }
 
-  /** The parser stands at a value that can not become a {@code goType}. */
+  /** The parser's current value cannot be converted to {@code goType}. */
   static Mismatch at(JsonParser in, String goType) {
     return new Mismatch(kind(in.currentToken()), goType);
   }
 
-  /** The parser stands at a number that does not fit into a {@code goType}. */
+  /** The parser's current number does not fit into {@code goType}. */
   static Mismatch number(JsonParser in, String goType) throws IOException {
     return new Mismatch("number " + in.getText(), goType);
   }
 
-  /** Says that this happened in a field of a struct. */
+  /** Prepends an enclosing field to the path. */
   Mismatch in(String outerStruct, String field) {
     if (struct == null) {
       struct = outerStruct;
@@ -37,7 +37,7 @@ final class Mismatch extends RuntimeException {
     return this;
   }
 
-  /** The reference decoder's words. */
+  /** The error message of Go's decoder. */
   String words() {
     String place = struct == null ? "value" : "struct field " + struct + "." + path;
     return "json: cannot unmarshal " + found + " into Go " + place + " of type " + goType;

@@ -18,16 +18,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record as an object. Names match without regard to case, an exact one wins; what is absent is
- * left out; unknown fields go into the record's {@link Extra}, if it has one, and come back from
- * it.
+ * Encodes a record as an object. Names match case-insensitively, and an exact match wins. Absent
+ * fields are omitted. Unknown fields round-trip through the record's {@link Extra}, if any.
  */
 final class RecordForm implements Form {
   private static final String BOOKKEEPING = "bookkeeping";
 
   /**
    * dockerode repeats a request's query in its body, and makes the next query from the spec that it
-   * has read. Kept, these would override what its caller asks for the next time.
+   * has read. If stored, they would override what its caller asks for the next time.
    */
   private static final Set<String> QUERY_PARAMETERS =
       Set.of(
@@ -81,7 +80,7 @@ final class RecordForm implements Form {
     return written.stream().filter(field -> !isFlat(field)).toList();
   }
 
-  /** Extra fields are one component in the log and stand among the others elsewhere. */
+  /** Unknown fields are one nested field in the log, and are inlined in the API. */
   private boolean isFlat(Field field) {
     return !log && field.isExtra();
   }
@@ -106,7 +105,7 @@ final class RecordForm implements Form {
 
   private static void writeFlat(Extra extra, JsonGenerator out) throws IOException {
     for (Map.Entry<String, String> e : extra.fields().entrySet()) {
-      // Version 0.2 has stored them.
+      // Version 0.2 stored these query parameters as unknown fields.
       if (!QUERY_PARAMETERS.contains(e.getKey())) {
         out.writeFieldName(e.getKey());
         out.writeRawValue(e.getValue());

@@ -7,7 +7,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** Records from outside: their components and their canonical constructor. */
+/** Reflective access to the components and canonical constructors of records. */
 final class Reflection {
   private Reflection() {}
 

@@ -8,7 +8,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
 
-/** Forms of text, truth values and numbers. */
+/** The forms of strings, booleans and numbers. */
 final class ScalarForms {
   private static final long UINT32_MAX = 0xffff_ffffL;
   private static final BigInteger NANOS = BigInteger.valueOf(1_000_000_000);

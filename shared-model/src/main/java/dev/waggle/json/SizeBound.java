@@ -77,7 +77,7 @@ final class SizeBound {
     } else if (value instanceof byte[] bytes) {
       return sized(bytes.length);
     } else if (value instanceof Double real) {
-      return LONGEST_SCALAR + Math.max(0, Math.getExponent(real)) / Byte.SIZE; // has no exponent
+      return LONGEST_SCALAR + Math.max(0, Math.getExponent(real)) / Byte.SIZE; // plain notation
     }
     return LONGEST_SCALAR;
   }
@@ -94,7 +94,7 @@ final class SizeBound {
     return head(bytes) + bytes;
   }
 
-  /** What a number takes, or the length before a string or a list. */
+  /** The CBOR size of an integer, or of the length prefix of a string or list. */
   private static long head(long number) {
     if (number < 0 || number > Integer.MAX_VALUE) {
       return 9;

@@ -10,9 +10,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The fields of a record that say something, by their paths in the API, such as {@code
+ * The fields of a record that a client has set, by their paths in the API, such as {@code
  * TaskTemplate.ContainerSpec.Mounts.Source}. Clients written in Go send every field that they know,
- * so zero, false and empty say nothing.
+ * so zero, false and empty count as unset.
  */
 public final class StatedFields {
   private static final Set<Object> ZEROS =
@@ -34,7 +34,7 @@ public final class StatedFields {
     return new TreeSet<>(known);
   }
 
-  /** Those that were kept as {@link Extra}. */
+  /** The set fields that this version does not know, and keeps as {@link Extra}. */
   public SortedSet<String> unknown() {
     return new TreeSet<>(unknown);
   }
@@ -59,7 +59,7 @@ public final class StatedFields {
     } else if (value instanceof List<?> list) {
       list.forEach(element -> value(path, element));
     } else if (value instanceof Record && value.getClass().isMemberClass()) {
-      // One kind of a union, which says something by being chosen.
+      // A variant of a union counts as set even if it has no fields.
       String kind = path + "." + value.getClass().getSimpleName();
       known.add(kind);
       record(kind + ".", value);

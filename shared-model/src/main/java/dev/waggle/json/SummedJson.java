@@ -5,9 +5,9 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Records in files that must not be believed when a byte of them has changed: JSON objects whose
- * last member, {@code Sum}, is a checksum of all before it. Their first member is {@code Format},
- * the number of the file's form; form 1 had no checksum.
+ * Checksummed JSON, for files in which corruption must be detected. The last member, {@code Sum},
+ * is a checksum of everything before it. The first member is {@code Format}, the version of the
+ * file format. Format 1 had no checksum.
  */
 public final class SummedJson {
   private static final String SUM = ",\"Sum\":\"";
@@ -31,9 +31,9 @@ public final class SummedJson {
   }
 
   /**
-   * The record of such a text; blanks may follow it.
+   * Decodes checksummed JSON, ignoring trailing whitespace.
    *
-   * @throws MalformedJsonException if it is not what was written
+   * @throws MalformedJsonException if the content is malformed or fails the checksum
    */
   public static <T> T fromBytes(byte[] bytes, Class<T> type) {
     int end = bytes.length;

@@ -39,7 +39,7 @@ record TimeForm(boolean log) implements Form {
     out.writeEndArray();
   }
 
-  /** By hand for years of four digits: the formatter is a sixth of the work for a task. */
+  /** Formats four-digit years by hand: the formatter costs a sixth of encoding a task. */
   static String text(Instant time) {
     long seconds = time.getEpochSecond();
     if (seconds < YEAR_0 || seconds >= YEAR_10000) {

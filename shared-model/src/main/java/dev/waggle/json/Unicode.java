@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Text that can be written again as UTF-8. */
+/** Replaces unpaired surrogates, so that text can be encoded as UTF-8. */
 final class Unicode {
   private static final char REPLACEMENT = '\uFFFD';
 
@@ -17,7 +17,7 @@ final class Unicode {
 
   private Unicode() {}
 
-  /** JSON with each escaped half of a surrogate pair replaced; empty if it has none. */
+  /** Replaces the escapes of unpaired surrogates in JSON. Returns empty if there are none. */
   static Optional<byte[]> repairedEscapes(byte[] json) {
     String text = new String(json, ISO_8859_1);
     String repaired =
@@ -25,7 +25,7 @@ final class Unicode {
     return repaired.equals(text) ? Optional.empty() : Optional.of(repaired.getBytes(ISO_8859_1));
   }
 
-  /** The text with each half of a surrogate pair replaced, as the reference decoder does. */
+  /** Replaces each unpaired surrogate with U+FFFD, as Go's decoder does. */
   static String repaired(String text) {
     int at = 0;
     while (at < text.length() && !Character.isSurrogate(text.charAt(at))) {

@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One of the records of a sealed interface: an object whose only key says which. */
+/** Encodes a sealed interface as an object whose only key names the implementing record. */
 final class UnionForm implements Form {
-  /** Stands for an object without any key that is known. */
+  /** The result of reading an object without a known key. */
   static final Object NONE = new Object();
 
   private final Class<?> type;

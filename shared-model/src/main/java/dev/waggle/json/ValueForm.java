@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 
-/** An identity: written as the value inside it. */
+/** Encodes a single-value record, such as an id, as the value that it wraps. */
 final class ValueForm implements Form {
   private final Class<?> type;
   private final Form inner;

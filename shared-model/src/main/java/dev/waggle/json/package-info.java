@@ -1,3 +1,3 @@
-/** The one codec between records and bytes: JSON for the API and agents, CBOR for the log. */
+/** Serializes records: as JSON for the API and agents, as CBOR for the log. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.json;

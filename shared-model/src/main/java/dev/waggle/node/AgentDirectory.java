@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads what of {@code <data>/agent/} the other half of the node has to know. Each JSON file has a
- * checksum, so that one half written is not believed. Thread-safe.
+ * Reads the files of {@code <data>/agent/} that the manager WAR needs. Each JSON file has a
+ * checksum, so that a partial write is detected. Thread-safe.
  */
 public final class AgentDirectory {
   public static final String NAME = "agent";
@@ -23,13 +23,13 @@ public final class AgentDirectory {
   public static final String REMOVAL = "removal.json";
   public static final String NETWORKS = "network.json";
 
-  /** A glob of the files with the rows that differ from {@link #NETWORKS}, beside a large table. */
+  /** The glob of the delta files of a large table: rows that differ from {@link #NETWORKS}. */
   public static final String NETWORK_CHANGES = "network-changes*.json";
 
   /** The directory with a file for each task. */
   public static final String TASKS = "assigned";
 
-  /** The same again: whoever has no fence may obey a leader that was deposed long ago. */
+  /** A second copy of the fence: an agent without one might obey a long-deposed leader. */
   public static final String FENCE_COPY = "fence.copy.json";
 
   /**
@@ -38,33 +38,33 @@ public final class AgentDirectory {
    */
   public static final String PROBE = "probe";
 
-  /** The id of this node, from a manager's refusal of its key until its next session. */
+  /** Holds this node's id from when a manager refuses its key until its next session. */
   public static final String UNLISTED = "unlisted";
 
-  /** The words by which the agent knows that refusal. */
+  /** The message by which the agent recognizes that refusal. */
   public static final String UNLISTED_REFUSAL = "this manager does not list this node's key";
 
   private final Path directory;
 
-  /** The highest fence as its file has it. */
+  /** The stored form of the highest fence. */
   public record KeptFence(int format, Fence fence) {}
 
-  /** The managers as their file has them. */
+  /** The stored form of the manager list. */
   public record KeptManagers(int format, List<ManagerAddress> managers) {}
 
-  /** The node of which the agent was last told that the swarm has removed it. */
+  /** The stored notice that the swarm has removed this node. */
   public record KeptRemoval(int format, NodeId node) {}
 
   /**
-   * @param data the node's data directory; neither it nor {@code agent/} in it need be there
+   * @param data the node's data directory; it need not exist
    */
   public AgentDirectory(Path data) {
     this.directory = data.resolve(NAME);
   }
 
   /**
-   * Where the newest assignments that the agent has taken come from: what the higher one of both
-   * files says. Empty before its first session in a swarm, and when neither can be read.
+   * Returns the fence of the newest accepted assignments: the higher of the two copies. Empty
+   * before the agent's first session in a swarm, and if neither copy can be read.
    */
   public Optional<Fence> fence() {
     Optional<Fence> first = fence(FENCE);
@@ -74,7 +74,7 @@ public final class AgentDirectory {
         .or(() -> copy);
   }
 
-  /** The managers that the agent was last told of; none if its file cannot be believed. */
+  /** Returns the agent's last known managers; none if the file is missing or damaged. */
   public List<ManagerAddress> managers() {
     return read(MANAGERS, KeptManagers.class).map(KeptManagers::managers).orElse(List.of());
   }
@@ -104,7 +104,7 @@ public final class AgentDirectory {
     }
   }
 
-  /** What one of both files says; empty if that cannot be believed. */
+  /** Reads one copy of the fence. Returns empty if it is missing or damaged. */
   public Optional<Fence> fence(String name) {
     return read(name, KeptFence.class).map(KeptFence::fence);
   }

@@ -46,13 +46,13 @@ public final class AgentSocket {
   private AgentSocket() {}
 
   /**
-   * How the agent is.
+   * The agent's status.
    *
-   * @param notReady why it can run no task; empty if it can
+   * @param notReady why the agent cannot run tasks; empty if it can
    * @param member whether the node is in a swarm
-   * @param session whether it has a session with the leader
-   * @param tasks how many it keeps
-   * @param troubles what is wrong with its networks, such as a machine that they do not reach
+   * @param session whether the agent has a session with the leader
+   * @param tasks the number of its tasks
+   * @param troubles problems of its networks, such as an unreachable machine
    */
   public record Condition(
       Optional<String> notReady,
@@ -60,7 +60,7 @@ public final class AgentSocket {
       boolean session,
       int tasks,
       List<String> troubles) {
-    /** Of an agent of which nothing else is known. */
+    /** The status of an agent that is not available. */
     public static Condition down(String why) {
       return new Condition(Optional.of(why), false, false, 0, List.of());
     }
@@ -73,11 +73,11 @@ public final class AgentSocket {
    */
   public record Starting(String container, long pid) {}
 
-  /** An attachable network with a local driver, which the engine is to have for a container. */
+  /** Asks the agent to create an attachable local-driver network on the engine. */
   public record Provide(NetworkId network) {}
 
   /**
-   * The permission to join. The node holds the address until the ticket is done.
+   * The permission to join a network. The node reserves the address until {@link #DONE}.
    *
    * @param ip empty if the engine is to choose
    */

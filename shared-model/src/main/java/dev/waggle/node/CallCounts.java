@@ -5,15 +5,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Limits the calls that are under way, by several keys at once. Thread-safe. */
+/** Limits concurrent calls by several keys at once. Thread-safe. */
 public final class CallCounts {
   private final Map<Object, Integer> open = new HashMap<>();
 
-  /**
-   * Counts a call under each key, or under none if one stays at its limit.
-   *
-   * @param limits the most calls for each key
-   */
+  /** Waits until all keys are below their limits, and counts the call. False on timeout. */
   public synchronized boolean enter(Map<Object, Integer> limits, Duration patience) {
     long deadline = System.nanoTime() + patience.toNanos();
     while (limits.entrySet().stream()

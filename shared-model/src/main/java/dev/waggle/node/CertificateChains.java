@@ -3,13 +3,13 @@ package dev.waggle.node;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** How both parts of a node read the chain that a peer shows. */
+/** Trims a peer's certificate chain for validation, for both manager and agent. */
 public final class CertificateChains {
   private CertificateChains() {}
 
   /**
-   * The part that is to be validated: the peer's own certificate, and all before the first with the
-   * name and key of a root. In a root rotation a chain goes on, for those who trust an earlier one.
+   * Returns the chain up to, but excluding, the first intermediate with the name and key of a
+   * trusted root. During a root rotation the chain continues, for peers that trust an older root.
    */
   public static List<X509Certificate> below(
       List<X509Certificate> roots, List<X509Certificate> chain) {

@@ -5,12 +5,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What keeps even root from setting up overlay networks. The agent and the doctor say the same.
+ * Detects sandboxes that keep even root from setting up overlays, for the agent and the doctor.
  *
  * @param read the text of a file, by its path without the first slash; empty if it cannot be read
  */
 public record Confinement(UnaryOperator<String> read) {
-  /** The line to type if {@link #ofDnsmasq} finds something. */
+  /** The command that fixes the problem that {@link #ofDnsmasq} reports. */
   public static final String ALLOW_DNSMASQ =
       "printf '/run/waggle-networks/%s,\\n' '** r' '*/*.pid rw' >>/etc/apparmor.d/local/usr.sbin.dnsmasq;"
           + " apparmor_parser -r /etc/apparmor.d/usr.sbin.dnsmasq";
@@ -19,7 +19,7 @@ public record Confinement(UnaryOperator<String> read) {
    * Why the kernel has refused the rules, if a user namespace explains it. Only some kernels forbid
    * changing a packet's headers there, so the namespace alone says nothing.
    *
-   * @param refusal what the trial said, in English
+   * @param refusal the trial command's error output, in English
    */
   public Optional<String> of(KernelTrial trial, String refusal) {
     String map = read.apply("proc/self/uid_map").strip();

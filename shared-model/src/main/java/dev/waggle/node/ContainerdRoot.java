@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where an engine with the containerd image store keeps its images, whatever its {@code data-root}
- * is. Its API tells only the socket, so the directory comes from the command line and the
- * configuration of the {@code containerd} that listens there. Thread-safe.
+ * Finds where an engine with the containerd image store keeps its images, whatever its {@code
+ * data-root} is. Its API reports only the socket, so the directory comes from the command line and
+ * the configuration of the {@code containerd} that listens there. Thread-safe.
  */
 public final class ContainerdRoot {
-  /** In the {@code DriverStatus} of such an engine. */
+  /** Identifies such an engine in its {@code DriverStatus}. */
   public static final String DRIVER_TYPE = "io.containerd.snapshotter.v1";
 
   private static final String DEFAULT_SOCKET = "/run/containerd/containerd.sock";
@@ -32,9 +32,9 @@ public final class ContainerdRoot {
   }
 
   /**
-   * Empty if this process does not see that containerd. Searches once for each start of it.
+   * Returns containerd's root, or empty if its process is not visible. Cached until it restarts.
    *
-   * @param address its socket; engines before 27 do not tell it
+   * @param address containerd's socket; engines before 27 do not report it
    */
   public synchronized Optional<Path> find(Optional<String> address) {
     String socket = address.filter(ContainerdRoot::isPath).orElse(DEFAULT_SOCKET);
@@ -52,7 +52,7 @@ public final class ContainerdRoot {
     return found;
   }
 
-  /** Root's, and not in a container: any user can give a program that name. */
+  /** The process must be root's and outside a container: anyone can fake the name. */
   private boolean isContainerd(String process) {
     if (!read(process + "/comm").equals("containerd\n")) {
       return false;
@@ -83,7 +83,7 @@ public final class ContainerdRoot {
     return path("\0--?(?:" + names + ")[=\0]([^\0]+)", command);
   }
 
-  /** Of a TOML file; the table at its top has no name. */
+  /** Reads a path from a TOML file. The top-level table has the empty name. */
   private static Optional<String> setting(String config, String table, String key) {
     return Stream.of(("]\n" + config).split("(?m)^[ \\t]*\\["))
         .filter(part -> part.startsWith(table + "]"))
@@ -100,7 +100,7 @@ public final class ContainerdRoot {
         .findFirst();
   }
 
-  /** Java has no Path for other characters in an ASCII locale. */
+  /** Accepts only ASCII: in an ASCII locale, Java cannot make a Path of other characters. */
   private static boolean isPath(String text) {
     return text.matches("/[ -~]*");
   }

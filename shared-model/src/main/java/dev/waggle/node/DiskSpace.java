@@ -16,14 +16,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a full disk (ENOSPC, also for inodes, and EDQUOT) from a failing one. Java has no error
- * numbers, only the C library's message in the language of the process.
+ * Distinguishes a full disk (ENOSPC, also for inodes, and EDQUOT) from a failing one. Java has no
+ * error numbers, only the C library's message in the language of the process.
  */
 public final class DiskSpace {
   private static final long LOW = 1_000_000_000;
   private static final String NO_SPACE = "no space left on device";
 
-  /** No device fails with EDQUOT on request, so these are parts of its translations. */
+  /** Fragments of EDQUOT's translations. Unlike ENOSPC, it cannot be provoked to get its text. */
   private static final List<String> QUOTA =
       List.of(
           "quot",
@@ -58,7 +58,7 @@ public final class DiskSpace {
     return false;
   }
 
-  /** The bytes that this user may still write there; empty if the system does not say. */
+  /** The bytes that this user may still write there; empty if unknown. */
   public static OptionalLong free(Path path) {
     // Unlike a FileStore, this reads no table of mounts. It gives 0 for an error.
     return path.toFile().getTotalSpace() == 0
@@ -66,13 +66,13 @@ public final class DiskSpace {
         : OptionalLong.of(path.toFile().getUsableSpace());
   }
 
-  /** As {@code df} shows it, without the blocks that are reserved; 0 if the system does not say. */
+  /** The usage as {@code df} shows it, without reserved blocks; 0 if unknown. */
   public static int percentUsed(Path path) {
     long used = path.toFile().getTotalSpace() - path.toFile().getFreeSpace();
     return used <= 0 ? 0 : (int) Math.ceil(100.0 * used / (used + path.toFile().getUsableSpace()));
   }
 
-  /** Below so many free bytes it is time to warn: 1 GB, or a tenth of a small disk. */
+  /** The free space below which to warn: 1 GB, or a tenth of a small disk. */
   public static long lowMark(long diskBytes) {
     return Math.min(LOW, diskBytes / 10);
   }
@@ -82,7 +82,7 @@ public final class DiskSpace {
     return free(path).orElse(least) < least;
   }
 
-  /** Without the file's name, which may contain any word. */
+  /** Returns the error's text without the file name, which could cause a false match. */
   private static @Nullable String reason(IOException e) {
     if (e instanceof FileSystemException named) {
       return named.getReason();

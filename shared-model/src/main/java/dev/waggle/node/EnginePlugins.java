@@ -23,7 +23,7 @@ public final class EnginePlugins {
   private final LocalHttp engine;
   private final Path sockets;
 
-  /** The engine has answered, and has no such plugin to offer. The message is Docker's. */
+  /** The plugin is missing, disabled or lacks the capability. The message is Docker's. */
   public static class UnusableException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -41,7 +41,7 @@ public final class EnginePlugins {
     }
   }
 
-  /** What is needed of {@code GET /plugins/NAME/json}. */
+  /** The part of {@code GET /plugins/NAME/json} that Waggle reads. */
   public record InstalledPlugin(String id, boolean enabled, InstalledPluginConfig config) {}
 
   /** The plugin's {@code config.json}. */
@@ -70,12 +70,12 @@ public final class EnginePlugins {
   }
 
   /**
-   * Asks the engine, for ten seconds at most. A plugin that is installed again has another socket.
+   * Asks the engine for the plugin's socket, which a reinstall changes. Times out after 10 s.
    *
    * @param name with or without its tag
    * @param capability such as {@code secretprovider} or {@code csinode}
    * @throws UnusableException if the plugin is missing, disabled, or lacks the capability
-   * @throws IOException if the engine does not tell
+   * @throws IOException if the engine does not answer
    */
   public Path socket(String name, String capability) throws IOException {
     InstalledPlugin plugin = inspect(name);
@@ -89,13 +89,13 @@ public final class EnginePlugins {
     return Path.of(sockets.toString(), plugin.id(), api.socket());
   }
 
-  /** Whether it is sure, without asking the engine, that no plugin runs. */
+  /** Whether the socket directory shows that no plugin runs. Does not ask the engine. */
   public boolean noneRuns() {
     String[] entries = sockets.toFile().list();
     return entries != null && entries.length == 0;
   }
 
-  /** Those of {@link SwarmlessPlugins}. The engine is asked only if this node sees a plugin. */
+  /** The warnings of {@link SwarmlessPlugins}. Asks the engine only if a plugin is running. */
   public List<String> warnings() {
     return Files.isReadable(sockets) && !noneRuns()
         ? SwarmlessPlugins.warnings(engineSocket)

@@ -9,11 +9,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Tells whether a file was replaced, without opening it. */
+/** Detects whether a file was replaced, without opening it. */
 public final class FileStamp {
   private FileStamp() {}
 
-  /** Empty if the file cannot be seen. Of a socket, this is when it was bound. */
+  /** The modification time, or empty on error. For a socket, this is when it was bound. */
   public static Optional<Instant> modified(Path file) {
     try {
       return Optional.of(Files.getLastModifiedTime(file).toInstant());
@@ -23,13 +23,13 @@ public final class FileStamp {
   }
 
   /**
-   * Equal as long as it is the same file, written to by nobody.
+   * Returns a stamp that changes when the file is replaced or written.
    *
-   * @throws NoSuchFileException if there is none
+   * @throws NoSuchFileException if the file does not exist
    */
   public static String of(Path file) throws IOException {
     BasicFileAttributes seen = Files.readAttributes(file, BasicFileAttributes.class);
-    // Numbers: the text of a time costs more than the question.
+    // Use a number: formatting the time would cost more than the system call.
     long modified = seen.lastModifiedTime().to(TimeUnit.NANOSECONDS);
     return seen.fileKey() + "@" + modified + "#" + seen.size();
   }

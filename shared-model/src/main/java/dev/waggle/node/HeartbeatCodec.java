@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One end of a heartbeat stream. A line is a heartbeat as JSON. An empty line is a <i>ping</i>: the
- * heartbeat before it once more, without its sample. Confined to one thread at a time.
+ * Encodes or decodes a heartbeat stream. Each line is a heartbeat as JSON. An empty line is a
+ * <i>ping</i>, which repeats the previous heartbeat without its usage sample. Not thread-safe.
  */
 public final class HeartbeatCodec {
   private Optional<Heartbeat> last = Optional.empty();
 
   /**
-   * @param hasNews whether more than its sample differs from the one before
+   * @param hasNews whether the heartbeat differs from the previous one, ignoring usage samples
    */
   public record Read(Heartbeat beat, boolean hasNews) {}
 
-  /** The next line, with its end. */
+  /** Encodes the next line, including its line feed. */
   public byte[] write(Heartbeat beat) {
     byte[] text = isNews(beat) || beat.usage().isPresent() ? json(beat) : new byte[0];
     byte[] line = Arrays.copyOf(text, text.length + 1);
@@ -29,7 +29,7 @@ public final class HeartbeatCodec {
   }
 
   /**
-   * Takes the next line, without its end.
+   * Decodes the next line, given without its line feed.
    *
    * @throws RuntimeException as {@link #parse}, also for a ping before any heartbeat
    */
@@ -47,7 +47,7 @@ public final class HeartbeatCodec {
     return !last.equals(before);
   }
 
-  /** One that is too large goes without its tasks' figures: the rest matters more. */
+  /** Encodes a heartbeat. If it is too large, drops the per-task usage, which matters least. */
   public static byte[] json(Heartbeat beat) {
     byte[] whole = EngineJson.log().toJsonBytes(beat, AgentMessage.class);
     return beat.usage()
@@ -57,7 +57,7 @@ public final class HeartbeatCodec {
         .orElse(whole);
   }
 
-  /** Throws {@code MalformedJsonException} or {@link IllegalArgumentException} if it is none. */
+  /** Throws {@code MalformedJsonException} or {@link IllegalArgumentException} on bad input. */
   public static Heartbeat parse(byte[] json) {
     if (EngineJson.log().fromJson(json, AgentMessage.class) instanceof Heartbeat beat) {
       return beat;

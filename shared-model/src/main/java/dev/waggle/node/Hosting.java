@@ -29,7 +29,7 @@ public final class Hosting {
     return OF_EAR.isPresent();
   }
 
-  /** What the manager's application and the agent's both see. */
+  /** The properties through which the manager WAR and the agent WAR share values. */
   static Properties handover() {
     return OF_EAR.orElseGet(System::getProperties);
   }

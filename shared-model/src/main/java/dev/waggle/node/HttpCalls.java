@@ -24,7 +24,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /**
- * The one set-up of the JDK's HTTP client: HTTP/1.1, TLS 1.3, no proxy, no redirects. Thread-safe.
+ * The shared setup of the JDK's HTTP client: HTTP/1.1, TLS 1.3, no proxy, no redirects.
+ * Thread-safe.
  *
  * <p>The JDK's timeout ends with the head of a response; a limit here covers the body, too. And the
  * result of {@link HttpClient#sendAsync} passes through the common pool, which another application
@@ -52,7 +53,7 @@ public final class HttpCalls {
     this(tls, connectTimeout, mostBytes, List.of("TLSv1.3"));
   }
 
-  /** For a server that is no node, and may need other versions of TLS. */
+  /** Creates a client for an external server, which may need other TLS versions. */
   public HttpCalls(
       Optional<SSLContext> tls, Duration connectTimeout, int mostBytes, List<String> protocols) {
     HttpClient.Builder builder =
@@ -66,9 +67,9 @@ public final class HttpCalls {
   }
 
   /**
-   * The whole answer. An interrupt cancels the request.
+   * Sends the request, and waits for the whole response. An interrupt cancels the request.
    *
-   * @throws IOException if there is none within {@code limit}
+   * @throws IOException if the response is not complete within {@code limit}
    */
   public HttpAnswer send(HttpRequest request, Duration limit)
       throws IOException, InterruptedException {
@@ -80,7 +81,7 @@ public final class HttpCalls {
     }
   }
 
-  /** The whole answer, without a thread that waits. What depends on it must not block. */
+  /** Sends the request without blocking. Callbacks of the future must not block. */
   public CompletableFuture<Response> sendAsync(HttpRequest request, Duration limit) {
     return start(request).orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
   }
@@ -112,7 +113,7 @@ public final class HttpCalls {
   }
 
   /**
-   * For a body without an end. The subscriber limits its size and time.
+   * Streams an endless response. The subscriber must enforce size limits and timeouts.
    *
    * @return cancels the request
    */
@@ -135,7 +136,7 @@ public final class HttpCalls {
                 thrown instanceof CompletionException && thrown.getCause() != null
                     ? thrown.getCause()
                     : thrown);
-    // An idle connection keeps its first handler. With this client in it, neither would ever end.
+    // An idle connection retains its first handler. Capturing "this" would leak the client.
     int most = mostBytes;
     BodyHandler<byte[]> reader =
         head -> {

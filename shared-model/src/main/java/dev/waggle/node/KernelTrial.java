@@ -37,7 +37,7 @@ public record KernelTrial(String subject, String module, String words, String in
   public static final KernelTrial NAMESPACE = new KernelTrial("namespaces", "", "ip link", "");
 
   /**
-   * Runs the trial in a network namespace that ends with it.
+   * Returns the command that runs the trial in a temporary network namespace.
    *
    * @param path where a program is installed
    */

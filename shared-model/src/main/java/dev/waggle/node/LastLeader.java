@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * {@code <data>/agent/led.json}: when the agent last heard its leader, or somewhat earlier. By it a
- * node knows that its swarm has outlived a restore.
+ * {@code <data>/agent/led.json}: the time of the agent's last leader contact, or somewhat earlier.
+ * A node uses it to detect that its swarm was still running after a restore.
  *
  * @param at by this machine's clock
  * @param bootId of the machine at that time: a reboot may set the clock back
@@ -29,7 +29,7 @@ public record LastLeader(
   }
 
   /**
-   * The time by the clock as it is now, which may have been set back. Never later than {@code at}:
+   * Returns {@code at}, corrected for a clock that was set back since. Never later than {@code at}:
    * the uptime of a paused virtual machine may stand still.
    */
   public Instant corrected(Instant now) {

@@ -23,14 +23,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The measures without which a shared server would keep the node's classes after an undeploy. */
+/** Prevents class loader leaks when the node is undeployed from a shared server. */
 public final class Leftovers {
   private static final Logger LOG = System.getLogger(Leftovers.class.getName());
   private static final long POOL_SECONDS = 10;
 
   private Leftovers() {}
 
-  /** Runs it on a new thread, and waits: libraries leave thread locals on the server's threads. */
+  /** Runs the work on a new thread and waits, so no thread locals stay on server threads. */
   public static <T> T aside(Supplier<T> work) {
     try {
       return CompletableFuture.supplyAsync(
@@ -74,7 +74,7 @@ public final class Leftovers {
       throws InterruptedException, ExecutionException, TimeoutException {
     Thread self = Thread.currentThread();
     ClassLoader ours = self.getContextClassLoader();
-    self.setContextClassLoader(ClassLoader.getSystemClassLoader()); // it defines the proxy
+    self.setContextClassLoader(ClassLoader.getSystemClassLoader()); // for the proxy class
     try {
       Callable<?> call = MethodHandleProxies.asInterfaceInstance(Callable.class, method);
       FutureTask<?> task = new FutureTask<>(call);
@@ -85,7 +85,7 @@ public final class Leftovers {
     }
   }
 
-  /** Takes from the JDK what it holds of this application, which has stopped. */
+  /** Removes the JDK's references to this application, after it has stopped. */
   public static void sweep() {
     deregisterDrivers();
     endHttpClients();

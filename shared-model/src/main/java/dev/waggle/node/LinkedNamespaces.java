@@ -5,10 +5,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * The network namespaces at the other ends of this one's veth links, whatever runtime has made
- * them.
- */
+/** Finds the network namespaces at the far ends of this host's veth links, for any runtime. */
 public final class LinkedNamespaces {
   public static final List<String> COMMAND =
       List.of("lsns", "-n", "-l", "-t", "net", "-o", "NETNSID,PID");
@@ -16,9 +13,7 @@ public final class LinkedNamespaces {
 
   private LinkedNamespaces() {}
 
-  /**
-   * From the output of the command: the pid of a process in each, by a link's {@code link-netnsid}.
-   */
+  /** Parses the command's output to one pid per namespace, keyed by {@code link-netnsid}. */
   public static Map<Integer, String> pids(String output) {
     return LINE.matcher(output)
         .results()

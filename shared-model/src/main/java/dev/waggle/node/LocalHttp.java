@@ -25,7 +25,6 @@ public final class LocalHttp {
     this.socket = socket;
   }
 
-  /** Whether an engine, or a node, is there and says so. */
   public boolean answersPing() {
     try {
       return get("/_ping", PING).isSuccess();
@@ -68,7 +67,7 @@ public final class LocalHttp {
   /**
    * Sends a request. The caller reads the response, which may have any size, and closes it.
    *
-   * @param limit until the end of the response
+   * @param limit the timeout until the end of the response
    */
   public LocalHttpExchange send(
       String method, String path, String json, Duration limit, String... headers)

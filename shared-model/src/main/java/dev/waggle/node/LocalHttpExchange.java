@@ -33,14 +33,13 @@ public final class LocalHttpExchange implements AutoCloseable {
   private int status;
   private boolean moreChunks;
 
-  /** Bytes of the body, or of the current chunk. */
+  /** The remaining bytes of the body, or of the current chunk. */
   private long left = UNTIL_CLOSED;
 
   /**
    * Reads a response from any connection.
    *
-   * @param atEnd is told once: true at the timeout, when it must end the connection; else false at
-   *     the close
+   * @param atEnd called once: true on timeout, when it must end the connection; else false on close
    */
   @SuppressWarnings("FutureReturnValueIgnored")
   public LocalHttpExchange(InputStream connection, Duration limit, Consumer<Boolean> atEnd) {
@@ -74,7 +73,7 @@ public final class LocalHttpExchange implements AutoCloseable {
   /**
    * The next part of the body; empty at its end.
    *
-   * @throws IOException if the body is cut off, or the time is over
+   * @throws IOException if the body is cut off, or on timeout
    */
   public byte[] read() throws IOException {
     status();

@@ -14,15 +14,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * {@code <data>/node/membership.json}: all that a node remembers of its membership, in one file
- * with a checksum. It is what counts; the other files of the directory say the same for people, for
- * older readers, and for when this one is damaged. It stays when the node leaves, and says then
- * that the node is in no swarm: that other files are missing says nothing.
+ * {@code <data>/node/membership.json}: a node's whole membership state, in one file with a
+ * checksum. It is authoritative. The directory's other files are copies for humans, older versions
+ * and recovery. When the node leaves, this file stays and records that the node is in no swarm,
+ * because missing files prove nothing.
  *
- * @param format number of the file's form
- * @param certain whether the membership began, or ended, under a checksum. What was taken over from
- *     files of form 1 may have been damaged before that
- * @param files by name
+ * @param format the version of the file format
+ * @param certain whether the membership began or ended in a checksummed file. Data that was
+ *     migrated from format 1 may already have been damaged
+ * @param files the contents of the other files, by name
  */
 public record MembershipFile(int format, boolean certain, Map<String, Payload> files) {
   public static final String NAME = "membership.json";
@@ -32,12 +32,11 @@ public record MembershipFile(int format, boolean certain, Map<String, Payload> f
     files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
   }
 
-  /** The bytes of a file; empty if there is none of that name. */
   public Optional<byte[]> file(String name) {
     return Optional.ofNullable(files.get(name)).map(Payload::bytes);
   }
 
-  /** With some files replaced, and those deleted that are empty here. */
+  /** Returns a copy with the given files replaced, or deleted where the value is empty. */
   public MembershipFile with(Map<String, Optional<byte[]>> changed, boolean nowCertain) {
     SortedMap<String, Payload> next = new TreeMap<>(files);
     changed.forEach(
@@ -46,17 +45,16 @@ public record MembershipFile(int format, boolean certain, Map<String, Payload> f
     return new MembershipFile(FORMAT, nowCertain, next);
   }
 
-  /** As it is written. */
   public byte[] toBytes() {
     return SummedJson.toBytes(this);
   }
 
   /**
-   * What is in a node's directory.
+   * Reads a node's membership file.
    *
    * @param node {@code <data>/node}
    * @return empty if there is no such file
-   * @throws IOException if it cannot be read, or is not what was written; in one line
+   * @throws IOException if it cannot be read, or is damaged
    */
   public static Optional<MembershipFile> read(Path node) throws IOException {
     Path file = node.resolve(NAME);

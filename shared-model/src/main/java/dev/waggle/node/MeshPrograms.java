@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Programs that the mesh needs. The agent and the doctor ask for the same. */
+/** The programs that the mesh needs. Both the agent and the doctor check this list. */
 public record MeshPrograms(List<String> programs) {
   public static final MeshPrograms ALL =
       new MeshPrograms(List.of("ip", "bridge", "nft", "conntrack", "dnsmasq"));

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads {@code <data>/node/}: the {@link MembershipFile} in it, and where that cannot be read the
- * single files. The writer replaces whole files by renaming, so that a reader sees an old file or a
+ * Reads {@code <data>/node/}: the {@link MembershipFile} in it, or the individual files if that is
+ * unreadable. The writer replaces whole files by renaming, so that a reader sees an old file or a
  * new one and nothing between. Thread-safe.
  */
 public final class NodeDirectory {
@@ -27,10 +27,10 @@ public final class NodeDirectory {
   public static final String KEY = "key.pem";
   public static final String ROOT = "ca.pem";
 
-  /** With autolock it stands in place of all keys, and holds them under the unlock key. */
+  /** With autolock, this file replaces all key files. It is encrypted with the unlock key. */
   public static final String SEALED = "keys.sealed";
 
-  /** Lists single files that are being replaced together, in directories of form 1. */
+  /** In directories of format 1, lists the files that are being replaced together. */
   public static final String COMMIT = ".commit";
 
   private static final List<String> WATCHED =
@@ -42,7 +42,7 @@ public final class NodeDirectory {
   private final UnlockedCredentials unlocked;
 
   /**
-   * @param data the node's data directory; neither it nor {@code node/} in it need be there
+   * @param data the node's data directory; it need not exist
    */
   public NodeDirectory(Path data) {
     this.directory = data.resolve(NAME);
@@ -50,7 +50,7 @@ public final class NodeDirectory {
   }
 
   /**
-   * Who this node is; empty if it is in no swarm, or if that is not known.
+   * Returns the node's identity; empty if it is in no swarm, or if that is not known.
    *
    * @throws UncheckedIOException if the file is there but cannot be read or understood
    */
@@ -60,10 +60,10 @@ public final class NodeDirectory {
   }
 
   /**
-   * Whether it is written down that this directory's node is not, or no longer, that one. A missing
-   * or damaged file never says so.
+   * Whether the membership file records that the node's membership has ended. A missing or damaged
+   * file never counts as such a record.
    *
-   * @param node empty for whichever it was: whether it is in no swarm now
+   * @param node the node to check; empty to ask whether this directory is in no swarm at all
    */
   public boolean hasEnded(Optional<NodeId> node) {
     Optional<MembershipFile> kept = membership();
@@ -75,18 +75,17 @@ public final class NodeDirectory {
     return kept.filter(MembershipFile::certain).isPresent() && (now.isEmpty() || another);
   }
 
-  /** Empty if there is none that can be trusted. */
+  /** Returns empty if the file is missing or damaged. */
   private Optional<MembershipFile> membership() {
     try {
       return MembershipFile.read(directory);
     } catch (IOException e) {
-      return Optional.empty(); // its writer says so, and mends it at the next start
+      return Optional.empty(); // the manager WAR reports it, and repairs it at the next start
     }
   }
 
   /**
-   * The certificate, its key and the root, of one issue; empty if one of them is not there, or the
-   * node is locked.
+   * Returns a matching certificate, key and root; empty if one is missing or the node is locked.
    *
    * @throws UncheckedIOException if one cannot be read
    */
@@ -130,10 +129,7 @@ public final class NodeDirectory {
         new IOException("the certificate in " + directory + " is being replaced again and again"));
   }
 
-  /**
-   * Says whether anything changed: equal as long as no file was replaced. Costs a few calls of the
-   * system, so that it can be asked several times a second.
-   */
+  /** Returns a stamp that changes with any file. Cheap enough to poll several times a second. */
   public String stamp() {
     StringBuilder stamp = new StringBuilder();
     for (String name : WATCHED) {
@@ -152,7 +148,7 @@ public final class NodeDirectory {
     }
   }
 
-  /** The identity in these bytes of its file. */
+  /** Parses the content of the identity file. */
   public NodeIdentity decoded(byte[] json) {
     Path file = directory.resolve(IDENTITY);
     try {

@@ -20,7 +20,7 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * The compression of one message. Each node gets every row of a shared network, so the leader
+ * Compresses single messages. Each node gets every row of a shared network, so the leader
  * compresses a message once and sends the same bytes to all. Compressing the stream would cost that
  * for each node.
  */
@@ -28,19 +28,19 @@ public final class Packing {
   /** The query parameter by which an agent says which {@link Form} of tables it reads. */
   public static final String PARAMETER = "packed";
 
-  /** Asks for the lean form. Older managers take any value for {@link Form#PACKED}. */
+  /** Asks for the lean form. Older managers treat any value as {@link Form#PACKED}. */
   public static final String QUERY = "?" + PARAMETER + "=2";
 
   /** The base64 text of a part must stay below what an agent reads as one string. */
   public static final int MOST_BYTES = 8 << 20;
 
-  /** An agent that reads one form reads those before it, too. */
+  /** The table encodings. An agent that reads one also reads those listed before it. */
   public enum Form {
     PLAIN,
     PACKED,
     LEAN;
 
-    /** By the value of the parameter, which later versions may raise. */
+    /** Parses the query parameter, whose value later versions may raise. */
     public static Form askedBy(String value) {
       return switch (value) {
         case "" -> PLAIN;
@@ -59,7 +59,7 @@ public final class Packing {
     return new ManagerMessage.Packed(deflated(json));
   }
 
-  /** Empty if the message has nothing for that form, or is too large for it. */
+  /** Encodes a {@link LeanTable} message. Returns empty if no row fits, or it is too large. */
   public static Optional<ManagerMessage> lean(ManagerMessage.Networks message, TableBase base) {
     return LeanWriter.write(message, base)
         .flatMap(
@@ -71,7 +71,7 @@ public final class Packing {
             });
   }
 
-  /** The message in it, if it is lean; else itself. See {@link LeanReader#read}. */
+  /** Decodes a lean message, and returns any other unchanged. See {@link LeanReader#read}. */
   public static ManagerMessage expand(ManagerMessage message, NetworkTable held) {
     if (!(message instanceof ManagerMessage.Lean lean)) {
       return message;
@@ -100,7 +100,7 @@ public final class Packing {
     return Payload.owning(packed.toByteArray());
   }
 
-  /** The message in it, if it is packed; else itself. */
+  /** Decompresses a packed message, and returns any other unchanged. */
   public static ManagerMessage unpack(ManagerMessage message) throws IOException {
     if (!(message instanceof ManagerMessage.Packed packed)) {
       return message;

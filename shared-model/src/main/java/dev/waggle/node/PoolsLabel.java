@@ -6,9 +6,7 @@ import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.OverlayPools;
 import java.util.Optional;
 
-/**
- * The label by which a network of an engine tells the subnets of the overlay that it stands for.
- */
+/** The label on an engine network that lists the subnets of the overlay that it implements. */
 public final class PoolsLabel {
   public static final String NAME = OverlayLabels.NETWORK + ".pools";
 
@@ -18,7 +16,7 @@ public final class PoolsLabel {
     return EngineJson.log().toJson(pools);
   }
 
-  /** Empty for any other text: users can set labels, too. */
+  /** Parses the label's value. Returns empty if it is malformed: users can set labels, too. */
   public static Optional<OverlayPools> read(String text) {
     try {
       return Optional.of(text)

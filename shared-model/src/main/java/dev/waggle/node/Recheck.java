@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Runs a check on its own thread: when it is woken, then every second until the check is settled,
- * and else seldom, in case an event was missed. Thread-safe.
+ * and otherwise every 30 s, in case an event was missed. Thread-safe.
  */
 public final class Recheck implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Recheck.class.getName());
@@ -60,7 +60,7 @@ public final class Recheck implements AutoCloseable {
     }
   }
 
-  /** Does not wait for a check that runs. */
+  /** Stops the thread without waiting for a running check. */
   @Override
   public void close() {
     closed = true;

@@ -19,7 +19,7 @@ public final class RestoreFiles {
         .orElseGet(() -> RefusedRestores.none(self));
   }
 
-  /** The manager that has called this node, until the node has followed its epoch. */
+  /** The restored manager that has contacted this node, until the node follows its epoch. */
   public static Optional<RestoredManager> called(Path data, NodeId self, Optional<Fence> held) {
     return calledFile(data).read().filter(called -> called.isPending(self, held));
   }
@@ -28,7 +28,7 @@ public final class RestoreFiles {
     refusedFile(data).writeDurably(refused);
   }
 
-  /** It needs no fsync: the manager calls again until the node has a session. */
+  /** Writes without fsync: the manager calls again until the node has a session. */
   public static void write(Path data, RestoredManager called) throws IOException {
     calledFile(data).write(called);
   }

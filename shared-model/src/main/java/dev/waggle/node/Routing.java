@@ -18,7 +18,7 @@ public final class Routing {
 
   private Routing() {}
 
-  /** This machine's address on the way there; empty if there is no route. */
+  /** Returns the local source address of the route to the target, if there is a route. */
   public static Optional<InetAddress> source(InetAddress target) {
     try (DatagramSocket socket = new DatagramSocket()) {
       socket.connect(new InetSocketAddress(target, ANY_PORT));
@@ -28,9 +28,7 @@ public final class Routing {
     }
   }
 
-  /**
-   * The name's first address that has a route. Java alone takes IPv4, also on a machine without it.
-   */
+  /** Returns the host's first routable address. Java prefers IPv4, even on IPv6-only hosts. */
   public static InetAddress resolve(String host) throws UnknownHostException {
     InetAddress[] all = InetAddress.getAllByName(host);
     return Stream.of(all)
@@ -39,9 +37,7 @@ public final class Routing {
         .orElse(all[0]);
   }
 
-  /**
-   * {@code HOST:PORT} as it is, or with the address of {@link #resolve} if Java would take another.
-   */
+  /** Replaces the host of {@code HOST:PORT} if Java would not pick {@link #resolve}'s address. */
   public static String dialable(String address) {
     HostAndPort given = HostAndPort.parseWithDefault(address);
     try {
@@ -50,7 +46,7 @@ public final class Routing {
           ? address
           : new HostAndPort(Ipv6.canonical(routed.getHostAddress()), given.port()).toString();
     } catch (UnknownHostException e) {
-      return address; // the dial says so
+      return address; // the connect will report the error
     }
   }
 }

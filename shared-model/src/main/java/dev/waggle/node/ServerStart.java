@@ -5,13 +5,12 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Begins what an application does by itself once the server is done with its start. At the end of
- * that start the server closes the archives that the application's classes are read from: a thread
- * that loads one at that moment fails with {@code zip file closed}, and a class whose first use
- * fails so can never be used again. So nothing of the application runs before.
+ * Delays an application's background work until the server has finished starting it. At the end of
+ * its startup the server closes the application's archives. A thread that loads a class at that
+ * moment fails with {@code zip file closed}, and that class can never be used again.
  */
 public final class ServerStart implements AutoCloseable {
-  /** At work on the thread that starts an application, until the server is done with it. */
+  /** Classes that are on the deploying thread's stack until the server has finished. */
   private static final Set<String> STARTING =
       Set.of("org.apache.catalina.core.StandardContext", "fish.payara.micro.impl.PayaraMicroImpl");
 
@@ -35,23 +34,22 @@ public final class ServerStart implements AutoCloseable {
   }
 
   /**
-   * To be called while the server starts the application, on the thread that does. A server that is
-   * not known is taken to be done.
+   * Schedules {@code begin} for after the startup. Call it on the deploying thread. An unknown
+   * server is assumed to have finished.
    *
-   * @param begin run once, on a thread of its own, unless this is closed before; handles what goes
-   *     wrong in it
+   * @param begin runs once on its own thread, unless closed first; must handle its own errors
    */
   public static ServerStart then(Runnable begin) {
     return then(STARTING, begin);
   }
 
-  /** The same, and not before {@code ready} holds, which is polled. */
+  /** Like {@link #then}, but also polls until {@code ready} is true. */
   public static ServerStart when(BooleanSupplier ready, Runnable begin) {
     return then(STARTING, ready, begin);
   }
 
   /**
-   * @param starting names of the classes that are at work as long as the server starts
+   * @param starting names of the classes that are on the stack while the server starts
    */
   static ServerStart then(Set<String> starting, Runnable begin) {
     return then(starting, () -> true, begin);
@@ -59,7 +57,7 @@ public final class ServerStart implements AutoCloseable {
 
   private static ServerStart then(Set<String> starting, BooleanSupplier ready, Runnable begin) {
     ServerStart start = new ServerStart(Thread.currentThread(), starting, ready, begin);
-    start.isStarting(); // the waiting thread finds every class that it needs loaded
+    start.isStarting(); // preloads the classes that the waiting thread needs
     start.thread.start();
     return start;
   }
@@ -99,7 +97,7 @@ public final class ServerStart implements AutoCloseable {
     return begun;
   }
 
-  /** What has not begun never will; what is beginning is waited for. */
+  /** Cancels the action if it has not started. Otherwise waits up to 5 s for it. */
   @Override
   public void close() {
     if (!hasBegun()) {

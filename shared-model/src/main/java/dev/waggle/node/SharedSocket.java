@@ -17,36 +17,35 @@ import java.util.stream.Stream;
  * @param engine the engine's own socket
  */
 public record SharedSocket(Path data, Path engine) {
-  /** On a container: where its links are, so that a copy of it can be given them again. */
+  /** A container label that lists its symlinks, so that a copy of the container gets them too. */
   public static final String LABEL = "dev.waggle.socket";
 
-  /** Where a container with links has the directory. */
+  /** The mount point of the socket's directory in a container that uses symlinks. */
   public static final String INSIDE = "/run/waggle";
 
-  /** Where a container that has the socket itself has the directory, to mount the next one from. */
+  /** The directory's mount point in a container that binds the socket, for later remounts. */
   public static final String SPARE = "/.waggle";
 
   private static final String NAME = "sock";
   private static final int BLOCK = 512;
 
-  /** The directory that containers are given; it is there when the node's socket for them is. */
+  /** The directory that is mounted into containers. It exists if the node offers the socket. */
   public Path directory() {
     return data.resolve("api");
   }
 
-  /** The socket in it. */
   public Path file() {
     return directory().resolve(NAME);
   }
 
-  /** The socket as a container sees it that has the directory at this place. */
+  /** The socket's path in a container that mounts the socket's directory at {@code directory}. */
   public static String fileIn(String directory) {
     return directory + "/" + NAME;
   }
 
   /**
    * Whether a container that mounts this path of the host asks for the engine's socket. A tool that
-   * hands its own on may name what its link points to, or the source of its mount.
+   * passes its socket to another container may name its symlink's target or mount source.
    */
   public boolean isAskedFor(String source) {
     return isOffered(source)
@@ -55,7 +54,7 @@ public record SharedSocket(Path data, Path engine) {
                 .anyMatch(socket -> isSame(source, socket)));
   }
 
-  /** Whether a mount's source is this path, by whatever name. */
+  /** Whether a mount's source is this path, after resolving symlinks. */
   public static boolean isSame(String source, Path path) {
     return source.startsWith("/") && real(Path.of(source)).equals(real(path));
   }
@@ -72,12 +71,12 @@ public record SharedSocket(Path data, Path engine) {
     return source.startsWith("/") && Files.isDirectory(directory());
   }
 
-  /** Whether the node is root, and so can mount its next socket in containers that run. */
+  /** Whether the node runs as root, and so can remount a new socket in running containers. */
   public boolean canBeRemounted() {
     return number("unix:uid").equals(Optional.of(0));
   }
 
-  /** Also of a socket that is not there at the moment. */
+  /** Resolves symlinks, even if the file does not exist at the moment. */
   private static Path real(Path path) {
     try {
       return path.toRealPath();
@@ -89,8 +88,8 @@ public record SharedSocket(Path data, Path engine) {
   }
 
   /**
-   * A tar archive with the link, to be unpacked at the root of the container. The link is of the
-   * socket's group: some images look at that to let their user in.
+   * Returns a tar archive with the symlink, to unpack at the container's root. The link has the
+   * socket's group, because some images read that to grant their user access.
    */
   public byte[] link(String target) {
     ByteBuffer tar = ByteBuffer.allocate(3 * BLOCK);

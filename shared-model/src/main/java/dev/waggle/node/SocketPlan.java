@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a new container gets the {@link SharedSocket} wherever it asks for the engine's. Where it can
- * be, that is a link into the socket's directory, which outlasts a restart of the node. Elsewhere
- * it is the socket itself, which the node must mount again after each start.
+ * How a new container gets the {@link SharedSocket} wherever it asks for the engine's. Where
+ * possible, it gets a symlink into the socket's directory, which outlasts a restart of the node.
+ * Otherwise it gets a bind of the socket, which the node must mount again after each start.
  *
  * @param dropped the targets of the requested mounts that the container does not get
  * @param added the read-only binds that it gets instead
  * @param links where it needs a link before it starts
  */
 public record SocketPlan(List<String> dropped, List<Bind> added, List<String> links) {
-  /** Of a name in a tar archive. */
+  /** The maximum length of a name in a tar archive. */
   private static final int LONGEST_LINK = 100;
 
   /** The container stays as it was requested. */
@@ -39,7 +39,7 @@ public record SocketPlan(List<String> dropped, List<Bind> added, List<String> li
       this(source, target, false);
     }
 
-    /** From the engine's word for the propagation, which may stand among other options. */
+    /** Creates a bind from the engine's mount options, which include the propagation. */
     public static Bind of(String source, String target, String options) {
       return new Bind(source, target, options.contains("shared"));
     }
@@ -54,9 +54,9 @@ public record SocketPlan(List<String> dropped, List<Bind> added, List<String> li
   }
 
   /**
-   * @param mounts all that the container asks for
-   * @param readOnly whether its root file system is
-   * @param onlyLinks whether it keeps the engine's socket where no link can be
+   * @param mounts all mounts that the container requests
+   * @param readOnly whether its root file system is read-only
+   * @param onlyLinks whether it keeps the engine's socket where no symlink is possible
    */
   public static SocketPlan of(
       SharedSocket socket, List<Bind> mounts, boolean readOnly, boolean onlyLinks) {
@@ -98,14 +98,14 @@ public record SocketPlan(List<String> dropped, List<Bind> added, List<String> li
     return socket.nameIn(mount.source()).map(name -> Path.of(mount.target(), name).toString());
   }
 
-  /** A copy of a container has it already. */
+  /** Returns the bind of the socket's directory, unless a copied container already has it. */
   private static Optional<Bind> directory(SharedSocket socket, String place, List<Bind> mounts) {
     return mounts.stream().anyMatch(mount -> mount.isAt(place))
         ? Optional.empty()
         : Optional.of(new Bind(socket.directory().toString(), place));
   }
 
-  /** The node's socket would cover the engine's on the host, too. */
+  /** Whether a mount at this path would propagate to the host, and hide the engine's socket. */
   private static boolean propagates(String place, List<Bind> mounts) {
     return mounts.stream().anyMatch(mount -> mount.shared() && mount.contains(place));
   }
@@ -115,7 +115,7 @@ public record SocketPlan(List<String> dropped, List<Bind> added, List<String> li
         && mounts.stream().noneMatch(mount -> mount.contains(place));
   }
 
-  /** Most images have the one as a link to the other. */
+  /** Maps {@code /var/run} to {@code /run}, to which it links in most images. */
   private static String plain(String target) {
     Path path = Path.of("/", target).normalize();
     return path.startsWith("/var/run") ? path.toString().substring("/var".length()) : path + "";

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Room for the files of a node's sockets. A socket needs no block, but a full XFS refuses every new
- * file, and so does a disk without inodes. The room is released only for the moment of a bind, and
- * in parts, because whatever fills the disk may take it first.
+ * Reserves disk space for a node's socket files. A socket needs no block, but a full XFS refuses
+ * every new file, and so does a disk without inodes. The room is released only for the moment of a
+ * bind, and in parts, because whatever fills the disk may take it first.
  */
 public final class SocketReserve {
   /** Set by {@code bin/waggle}. An application server has no reserve. */
@@ -64,7 +64,7 @@ public final class SocketReserve {
             part, new byte[(int) missing], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
       }
     } catch (IOException e) {
-      // It keeps what fitted, and the next start tries again.
+      // The reserve keeps what was written, and the next start tries again.
     }
   }
 }

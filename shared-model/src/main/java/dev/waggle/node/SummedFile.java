@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** A small file of {@link SummedJson} that is replaced as a whole. Only its owner may read it. */
 public record SummedFile<T>(Path file, Class<T> form) {
-  /** Empty if it is missing or damaged. */
+  /** Returns the content, or empty if the file is missing or damaged. */
   public Optional<T> read() {
     try {
       return Optional.of(SummedJson.fromBytes(Files.readAllBytes(file), form));
@@ -19,12 +19,12 @@ public record SummedFile<T>(Path file, Class<T> form) {
     }
   }
 
-  /** Without fsync: a power cut may lose it. */
+  /** Writes without fsync, so a power cut may lose the content. */
   public void write(T content) throws IOException {
     WholeFile.replace(file, SummedJson.toBytes(content), WholeFile.PRIVATE);
   }
 
-  /** It is on the disk when this returns. */
+  /** Writes with fsync, so the content is on disk when this returns. */
   public void writeDurably(T content) throws IOException {
     WholeFile.replaceDurably(
         file.resolveSibling("."),

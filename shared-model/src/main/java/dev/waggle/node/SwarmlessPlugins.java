@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The secret plugins that mount the engine's socket, and so find no swarm. A node cannot give them
- * its own: the engine starts them first, and their open connections would stay with the engine.
+ * Warns of secret plugins that mount the engine's socket, which has no swarm. The node cannot swap
+ * in its own socket: the engine starts plugins first, and their open connections would remain.
  */
 public final class SwarmlessPlugins {
   public static final String REMEDY =
@@ -31,7 +31,7 @@ public final class SwarmlessPlugins {
 
   private SwarmlessPlugins() {}
 
-  /** One for each such plugin that is enabled; none if the engine does not tell. */
+  /** Returns a warning for each such enabled plugin; none if the engine does not answer. */
   public static List<String> warnings(Path engine) {
     try {
       HttpAnswer answer = new LocalHttp(engine).get("/plugins", TIMEOUT);

@@ -3,7 +3,7 @@ package dev.waggle.node;
 import java.time.Duration;
 import java.util.List;
 
-/** How the parts of a node begin and end their threads. */
+/** Helpers to create and stop threads. */
 public final class Threads {
   private Threads() {}
 
@@ -15,15 +15,15 @@ public final class Threads {
   }
 
   /**
-   * Interrupts all of them, then waits for the end of each, at most so long. If the caller is
-   * interrupted it returns at once, with the interrupt flag set.
+   * Interrupts the threads, then waits up to {@code atMost} for each. If the caller is interrupted
+   * it returns at once, with the interrupt flag set.
    */
   public static void end(Duration atMost, Thread... threads) {
     List.of(threads).forEach(Thread::interrupt);
     join(atMost, threads);
   }
 
-  /** Waits for each of them that long at most. */
+  /** Waits up to {@code atMost} for each thread. */
   public static void join(Duration atMost, Thread... threads) {
     try {
       for (Thread thread : threads) {

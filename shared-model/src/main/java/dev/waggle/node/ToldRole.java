@@ -9,48 +9,34 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * {@code <data>/agent/role.json}: the role that the managers last gave this node. The agent writes
- * it, because it has the session; the manager part reads it and gets the certificate for it. Only a
- * sign to check: what counts is what the leader answers then.
+ * {@code <data>/agent/role.json}: the role that the managers last assigned to this node. The agent
+ * writes it, because it has the session. The manager WAR reads it, and renews the certificate. The
+ * file is only a trigger: the leader's answer to the renewal decides the role.
  *
- * @param format number of the file's form
- * @param trust the mark of the credentials that the node is to fetch, in a root rotation
+ * @param format the version of the file format
+ * @param trust during a root rotation, the trust mark of the credentials to fetch
  */
 public record ToldRole(int format, Role role, Optional<String> trust) {
   public static final String NAME = "role.json";
   public static final int FORMAT = 1;
 
-  /** Outside of a root rotation. */
   public ToldRole(int format, Role role) {
     this(format, role, Optional.empty());
   }
 
-  /** The file of a node. */
   public static Path file(Path data) {
     return data.resolve("agent").resolve(NAME);
   }
 
-  /**
-   * What was written down.
-   *
-   * @param stamp another one each time that the agent was told, whatever it was told
-   */
+  /** The file's content. The stamp changes with each write, even of the same role. */
   public record Read(Role role, Optional<String> trust, String stamp) {}
 
-  /**
-   * What is there now; empty if nothing is, or nothing that can be read and understood.
-   *
-   * @param data the node's data directory
-   */
+  /** Reads the file in the data directory. Returns empty if it is missing or unreadable. */
   public static Optional<Read> read(Path data) {
     return read(data, Optional.empty());
   }
 
-  /**
-   * {@link #read(Path)}, without opening a file that is still the one that was read before.
-   *
-   * @param before what the last check found
-   */
+  /** Like {@link #read(Path)}, but returns {@code before} if the file has not changed since. */
   public static Optional<Read> read(Path data, Optional<Read> before) {
     Path file = file(data);
     try {

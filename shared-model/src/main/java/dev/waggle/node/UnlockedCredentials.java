@@ -10,8 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The credentials of a manager with autolock, whose key no file shows. The manager's application
- * hands them to the agent's in memory. They meet in {@link Hosting#handover}. Thread-safe.
+ * The credentials of a manager with autolock, whose key is not on disk in plain text. The manager
+ * WAR passes them to the agent WAR in memory, through {@link Hosting#handover}. Thread-safe.
  */
 public final class UnlockedCredentials {
   private static final String PREFIX = "dev.waggle.unlocked:";
@@ -19,13 +19,13 @@ public final class UnlockedCredentials {
   private final Path data;
 
   /**
-   * @param data the node's data directory, by any of its names
+   * @param data the node's data directory; symlinks are resolved
    */
   public UnlockedCredentials(Path data) {
     this.data = data;
   }
 
-  /** Holds these from now on; empty forgets what was held. */
+  /** Stores the credentials, or clears them if empty. */
   public void set(Optional<NodeCredentials> credentials) {
     credentials.ifPresentOrElse(
         held -> Hosting.handover().setProperty(name(), EngineJson.log().toJson(held)),
@@ -37,7 +37,7 @@ public final class UnlockedCredentials {
         .map(json -> EngineJson.log().fromJson(json.getBytes(UTF_8), NodeCredentials.class));
   }
 
-  /** Changes with what is held. */
+  /** A value that changes with the credentials. */
   int stamp() {
     return Objects.hashCode(Hosting.handover().getProperty(name()));
   }

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** Waggle's own version, from the POM. It is for people: nodes compare formats, never this. */
+/** Waggle's own version, from the POM. It is for display: nodes compare formats, never this. */
 public final class WaggleVersion {
   public static final String TEXT = read();
 

@@ -29,7 +29,7 @@ public final class WholeFile {
   private WholeFile() {}
 
   /**
-   * Without fsync: a power cut may lose it.
+   * Replaces the file without fsync, so a power cut may lose the change.
    *
    * @param mode as {@code ls} shows it; the umask does not apply
    */
@@ -42,7 +42,7 @@ public final class WholeFile {
   }
 
   /**
-   * Without fsync, too.
+   * Replaces the file through the given temporary file, without fsync.
    *
    * @param fresh the temporary file, which starts as {@link #PRIVATE}
    */
@@ -84,7 +84,7 @@ public final class WholeFile {
     }
   }
 
-  /** Whether it is the temporary file of a write that a crash has cut off. */
+  /** Whether this is the temporary file of a write that a crash interrupted. */
   public static boolean isLeftover(Path file) {
     return file.toString().endsWith(FRESH);
   }
@@ -106,7 +106,7 @@ public final class WholeFile {
     }
   }
 
-  /** On a full disk the temporary files would be in the way. */
+  /** Deletes the temporary files, which would take up space on a full disk. */
   private static IOException discard(List<Path> fresh, IOException failure) {
     for (Path file : fresh) {
       try {

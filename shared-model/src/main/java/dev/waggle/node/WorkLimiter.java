@@ -15,9 +15,9 @@ public final class WorkLimiter {
   private final Duration patience;
 
   /**
-   * @param atOnce so many have their turn
-   * @param waiting so many more may wait for theirs
-   * @param patience how long they do
+   * @param atOnce how many callers may run at the same time
+   * @param waiting how many more may wait
+   * @param patience how long a caller waits at most
    */
   public WorkLimiter(int atOnce, int waiting, Duration patience) {
     this.free = new Semaphore(atOnce, true);
@@ -25,7 +25,7 @@ public final class WorkLimiter {
     this.patience = patience;
   }
 
-  /** Waits for a turn, which ends with {@link #giveBack}; false if there is none. */
+  /** Waits for a permit, to return by {@link #giveBack}. False on a full queue or timeout. */
   public boolean take() {
     if (!places.tryAcquire()) {
       return false;
@@ -46,7 +46,7 @@ public final class WorkLimiter {
     places.release();
   }
 
-  /** The result of the work, done in a turn on the caller's thread; without one, the refusal's. */
+  /** Runs the work on the caller's thread, or {@code refusal} if it gets no permit. */
   public <T> T run(Supplier<T> work, Supplier<T> refusal) {
     if (!take()) {
       return refusal.get();
@@ -58,7 +58,6 @@ public final class WorkLimiter {
     }
   }
 
-  /** How many callers wait for their turn. */
   int waiting() {
     return free.getQueueLength();
   }

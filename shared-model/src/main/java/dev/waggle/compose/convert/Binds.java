@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The binds of all services, as the files have them. */
+/** Collects the bind mounts of all services, as written in the Compose files. */
 final class Binds {
   private final Set<String> written;
   private final List<WrittenBind> all = new ArrayList<>();
@@ -27,7 +27,7 @@ final class Binds {
             .collect(Collectors.toSet());
   }
 
-  /** Whether what is at the path may be the work of tasks, which must go on writing it. */
+  /** Whether tasks may have written to the path, which must then stay a writable bind mount. */
   boolean isWritten(String path) {
     return written.contains(path);
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A JSON object of the API in the making. Decoding it gives the records that Docker's would. */
+/** Builds a JSON object of the API. It decodes to the same records as Docker's request would. */
 final class Body {
   private final Map<String, Object> fields = new HashMap<>();
 

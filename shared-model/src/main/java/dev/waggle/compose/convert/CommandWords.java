@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A command that is written as one text. Both tools know quotes and backslashes. Only Docker has
- * comments. Only Compose knows {@code \n} and {@code \t}, keeps a substitution in one word, and
- * stops at an operator of the shell.
+ * Splits a command string into words. Both dialects support quotes and backslashes. Only Docker has
+ * comments. Only Compose supports {@code \n} and {@code \t}, keeps a command substitution in one
+ * word, and stops at a shell operator.
  */
 final class CommandWords {
   private final List<String> words = new ArrayList<>();

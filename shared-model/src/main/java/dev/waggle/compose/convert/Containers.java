@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A service's container, without its mounts and files. Lists have Docker's order. */
+/** Converts a service's container spec, except mounts and files. Lists have Docker's order. */
 record Containers(Conversion stack) {
   Body of(Value service) {
     List<String> added = capabilities(service.get("cap_add"));

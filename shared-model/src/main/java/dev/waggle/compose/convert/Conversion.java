@@ -7,16 +7,16 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Dialect;
 import java.util.Map;
 
-/** What the parts of one conversion share: the checked tree, names and notes. */
+/** The shared state of one conversion: the validated tree, names, notes and size budget. */
 final class Conversion {
-  /** Twice what a deploy can write. A manager refuses what lies between, and names the parts. */
+  /** Twice a deploy's limit. Below this, the manager's more detailed error takes over. */
   private static final long MOST_BYTES = 4 << 20;
 
   private static final int MOST_OBJECTS = 500;
   private static final long MOST_STEPS = 1_000_000;
   private static final int BYTES_OF_A_VALUE = 32;
 
-  /** An item can be the short form of a mapping. */
+  /** A list item costs more, because it can be the short form of a mapping. */
   private static final int BYTES_OF_AN_ITEM = 128;
 
   final Project project;
@@ -45,7 +45,7 @@ final class Conversion {
     return definition.get("external").isPresent() && !definition.get("external").is(false);
   }
 
-  /** In the swarm, of a network, volume, secret or config. */
+  /** Returns the name that a network, volume, secret or config has in the swarm. */
   String name(String key, Value definition) {
     Value name = definition.get("external.name").or(definition.get("name"));
     spend(name.node(), name.text());
@@ -58,7 +58,7 @@ final class Conversion {
     return labels;
   }
 
-  /** What a service refers to; absent after an error. */
+  /** Returns the top-level definition that a service uses, or reports that it is missing. */
   Value definition(String kinds, String key, Value use) {
     Value found = root.get(kinds).entries().get(key);
     if (found == null) {
@@ -67,7 +67,7 @@ final class Conversion {
     return found == null ? Value.absent(use.node()) : found;
   }
 
-  /** Pays for a copy of a tree, before it is made. */
+  /** Charges the size of a tree to the budget. Call it before copying the tree. */
   void spend(Node tree) {
     spend(tree, tree.name());
     spend(tree, tree.raw());
@@ -75,12 +75,12 @@ final class Conversion {
     tree.children().forEach(this::spend);
   }
 
-  /** JSON escapes a control character, and {@link RunLabel} a quote. */
+  /** Charges a text's size. JSON escapes control characters, and {@link RunLabel} quotes. */
   void spend(Node at, String text) {
     spend(at, text.chars().map(c -> c < ' ' || c == '\'' ? 6 : c < 128 ? 1 : 3).sum());
   }
 
-  /** Each step that multiplies a short text pays: a range of ports, a file, a repeated name. */
+  /** Charges the budget for a step that expands its input: a port range, file or repeated name. */
   void spend(Node at, long bytes) {
     spent += bytes;
     if (spent > MOST_BYTES) {
@@ -109,7 +109,7 @@ final class Conversion {
     }
   }
 
-  /** A warning if the value is there. */
+  /** Warns that the value has no effect, if it is set. */
   void idle(Value value, String why) {
     if (value.isPresent()) {
       warning(value, "has no effect " + why);

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Makes the specs that {@code docker stack deploy} would send, and adds what it drops. */
+/** Builds the specs that {@code docker stack deploy} would send, plus keys that Docker drops. */
 public final class Converter {
   /**
    * With an error among the project's notes, the specs are incomplete.
@@ -42,7 +42,7 @@ public final class Converter {
     binds = new Binds(stack, bound);
   }
 
-  /** Faults become notes of the project; only a limit throws. Its tree stays as it is. */
+  /** Converts without changing the tree. Errors become notes; only an exceeded limit throws. */
   public static Converted convert(Project project, Set<String> bound) {
     return new Converter(project, bound).all();
   }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** {@code depends_on} becomes the label of the start order. */
+/** Converts {@code depends_on} to the label that sets the start order. */
 final class Dependencies {
   private final Conversion stack;
   private final Map<String, Value> services;
@@ -27,7 +27,7 @@ final class Dependencies {
     return jobs.contains(key);
   }
 
-  /** Adds to the names that the file's own label has. */
+  /** Adds the service's dependencies to the label, keeping names that the file put there. */
   void label(String key, Map<String, String> labels) {
     String label = Label.DEPENDS_ON.key();
     Set<String> names = new TreeSet<>(awaited.getOrDefault(key, Set.of()));

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** How a service's tasks are run: {@code deploy}, which wins, and the older keys beside it. */
+/** Converts a service's {@code deploy} section, and the older keys that it overrides. */
 record Deployment(Conversion stack, Value service) {
   private static final Pattern RESTART =
       Pattern.compile("(no|always|unless-stopped|on-failure)(?:: ?(\\d{1,9}))?");

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * deploy} accepts and drops the names with {@code ~}.
  *
  * <p>A type is a section, a {@link Scalar}, words with {@code |}, {@code pairs} ({@code KEY=VALUE}
- * or a mapping), {@code idle} (a warning) or {@code refused}. {@code T*} is a list, {@code T+} a
- * list or one item, and {@code T#} a mapping by names. {@code A/B} is B for a mapping, else A.
- * {@link ValueReader#read} has three more.
+ * or a mapping), {@code idle} (no effect, a warning) or {@code refused}. {@code T*} is a list,
+ * {@code T+} a list or one item, and {@code T#} a mapping by names. {@code A/B} is B for a mapping,
+ * else A. {@link ValueReader#read} has three more.
  */
 final class Keys {
   private static final String TABLE =
@@ -93,7 +93,7 @@ final class Keys {
       external: name name
       """;
 
-  /** What to do instead of a key that is idle or refused. */
+  /** Advice for each key that has no effect or is refused. */
   private static final String ADVICE =
       """
       volumes_from: mount the same named volumes in both services
@@ -117,12 +117,12 @@ final class Keys {
 
   private Keys() {}
 
-  /** Empty if the type is no section. */
+  /** Returns the keys of a section, or an empty map for any other type. */
   static Map<String, Key> of(String section) {
     return SECTIONS.getOrDefault(section, Map.of());
   }
 
-  /** With a leading colon; or empty. */
+  /** Returns the advice for a key with a leading colon, or an empty string. */
   static String advice(String key) {
     return ADVICE
         .lines()

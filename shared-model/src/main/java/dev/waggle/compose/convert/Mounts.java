@@ -84,7 +84,7 @@ record Mounts(Conversion stack, Payloads payloads, Binds binds, String owner, Li
     return mount.body().put("Source", stack.name(key, volume)).put("VolumeOptions", options);
   }
 
-  /** As with Docker, a deploy creates no cluster volume. A group belongs to no stack. */
+  /** As in Docker, a deploy creates no cluster volume. A volume group gets no stack prefix. */
   private Body cluster(Value mount) {
     String key = mount.text("source");
     if (key.startsWith("group:")) {

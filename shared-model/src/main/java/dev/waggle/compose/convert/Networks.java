@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The attachments of services. Only a network that has one is created. */
+/** Converts the network attachments of services. Only networks in use are created. */
 final class Networks {
   private static final Set<String> OF_HOSTS = Set.of("host", "bridge", "none");
 

@@ -32,7 +32,7 @@ import java.util.function.Function;
 final class Payloads {
   static final int MOST_CONFIG_BYTES = SpecValidator.CONFIG_LIMIT - 1;
 
-  /** With a dash and 12 digits it has the 64 characters that a name may have. */
+  /** Leaves room for a dash and 12 hash digits within the 64 characters of a name. */
   private static final int LONGEST_STEM = 51;
 
   private final Conversion stack;
@@ -79,7 +79,7 @@ final class Payloads {
     return references;
   }
 
-  /** The reference that replaces a bind, if there is a file that a config can hold. */
+  /** Returns the config reference that replaces a bind mount, if the file fits into a config. */
   Optional<Body> mounted(String path, Value mount) {
     String name = configName(path);
     if (!modes.containsKey(path)) {
@@ -103,13 +103,13 @@ final class Payloads {
         Body.of("ConfigName", name).put("File", file(mount.text("target"), modes.get(path))));
   }
 
-  /** A request has no file modes, and neither has Windows or a browser. */
+  /** Guesses whether a file is executable: requests, Windows and browsers have no file modes. */
   private static boolean isProgram(String path, Payload bytes) {
     String start = new String(bytes.bytes(), 0, Math.min(4, bytes.size()), ISO_8859_1);
     return start.startsWith("#!") || start.equals("\177ELF") || path.endsWith(".sh");
   }
 
-  /** A change of this rule restarts tasks. The hash tells apart what the stem does not. */
+  /** Names a mounted file's config, unique by its path's hash. Changing this restarts tasks. */
   private String configName(String path) {
     String file =
         Normalizer.normalize(path.substring(path.lastIndexOf('/') + 1), Normalizer.Form.NFD);

@@ -18,12 +18,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a manager would refuse, said at its line. The validators' own texts may quote values. */
+/** Reports a manager's validation errors at their lines, reworded if they may quote values. */
 record Refusals(Conversion stack) {
   private static final String TEMPLATE =
       "a swarm reads {{ as a Go template, and this one is wrong: for two braces write {{\"{{\"}}";
 
-  /** The start of a violation's text, the key, and a text if the violation's is not used. */
+  /** Columns: the start of a violation's text, the Compose key, an optional replacement text. */
   private static final String TABLE =
       """
       expanding env|environment|TEMPLATE

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The keys of one service that only {@code docker run} has become {@link Label#RUN}. */
+/** Converts the keys that only {@code docker run} supports to the label {@link Label#RUN}. */
 final class RunLabel {
   private static final String OPTIONS =
       """
@@ -82,7 +82,7 @@ final class RunLabel {
         .forEach(other -> stack.idle(other, "in a swarm: set NVIDIA_DRIVER_CAPABILITIES"));
   }
 
-  /** Each is parsed alone, so that a fault has its line. */
+  /** Validates each option separately, so that an error points to its line. */
   private void add(Value at, String name, String value) {
     String word = value.matches("[^\\s'\"]*") ? value : "'" + value.replace("'", "'\"'\"'") + "'";
     String option = (name + " " + word).strip();

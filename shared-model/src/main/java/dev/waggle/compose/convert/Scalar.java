@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The types of single values. Any of them may be text, because a variable gave it. */
+/** The scalar types. Each also accepts a string, because variables expand to strings. */
 enum Scalar {
   TEXT("a text; put it in quotes if it has a colon and a space"),
   NAME("a name of at most 255 characters"),
@@ -40,7 +40,7 @@ enum Scalar {
     this.wanted = wanted;
   }
 
-  /** The value as the API has it; empty if it is wrong. */
+  /** Returns the value in the API's representation, or empty if it is invalid. */
   Optional<?> parse(Node node) {
     String text = node.text().length() > LONGEST_NAME ? "" : node.text().toLowerCase(Locale.ROOT);
     Optional<String> raw = Optional.of(node.raw());
@@ -54,7 +54,7 @@ enum Scalar {
               .filter(on -> on || text.matches("false|no|n|off"));
       case INTEGER -> decimal(text).flatMap(Scalar::whole);
       case COUNT -> decimal(text).flatMap(Scalar::whole).filter(count -> count >= 0);
-      // Docker has 32 bits for it.
+      // Docker stores the ratio as a 32-bit float.
       case RATIO ->
           decimal(text)
               .map(ratio -> Double.valueOf(Float.toString(ratio.floatValue())))

@@ -7,16 +7,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Rewrites a port, a mount or a reference that is one text as its long form. */
+/** Expands the short syntax of a port, mount, secret or config to its long syntax. */
 final class ShortForms {
-  /** Of a mount. The rest reads as one unknown option. */
+  /** The limit on a mount's options. Any further ones are read as one unknown option. */
   static final int MOST_OPTIONS = 30;
 
   private static final Pattern PORT =
       Pattern.compile(
           "(?:(?:(\\[[\\p{XDigit}:.]+]|[\\p{XDigit}:.]*):)?([\\d-]*):)?([\\d-]+)(?:/(\\w*))?");
 
-  /** A single letter before a colon is a drive of Windows, for Docker's tools too. */
+  /** A single letter before a colon is a Windows drive, as in Docker's tools. */
   private static final String PATH = "((?:\\p{L}:)?+[^:]++)";
 
   private static final Pattern MOUNT = Pattern.compile(PATH + "(?::" + PATH + "(?::([^:]+))?)?");
@@ -31,7 +31,7 @@ final class ShortForms {
     };
   }
 
-  /** The node itself if it is no short form. */
+  /** Returns the long form, or the node itself if it is not a short form. */
   static Node expand(Node text, String section, Notes notes) {
     return switch (section) {
       case "port" -> port(text);

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that has the type of its key. What is missing or wrong is absent, and reads as empty.
+ * A type-checked YAML node. A missing or invalid value is absent, and reads as empty.
  *
  * @param type a section of {@link Keys}, or {@code list}, {@code pairs}, {@code names} or {@code
  *     scalar}; empty if it is absent
@@ -30,7 +30,7 @@ record Value(
     return new Value(node, type, null, List.of(), entries);
   }
 
-  /** If it is absent, it has the place of what is nearest above it. */
+  /** Returns the value at a dotted path. An absent value has its nearest ancestor's position. */
   Value get(String path) {
     Value found = this;
     for (String key : path.split("\\.")) {
@@ -63,14 +63,14 @@ record Value(
     return items.stream().map(Value::text).toList();
   }
 
-  /** A new map. */
+  /** Returns the entries as strings, in a new mutable map. */
   Map<String, String> pairs() {
     Map<String, String> pairs = new TreeMap<>();
     entries.forEach((key, value) -> pairs.put(key, value.text()));
     return pairs;
   }
 
-  /** A new body with those keys of a section that have a field. */
+  /** Returns a new body with the section's keys that map directly to an API field. */
   Body body() {
     Body body = new Body();
     for (var key : Keys.of(type).entrySet()) {

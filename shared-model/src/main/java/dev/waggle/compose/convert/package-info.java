@@ -1,6 +1,6 @@
 /**
- * A project's tree becomes Docker's specs. {@code Keys} lists the specification, {@code
- * ValueReader} checks the tree against it, and the other classes do what a table cannot say.
+ * Converts a project's tree to Docker's specs. {@code Keys} is the table of Compose keys, {@code
+ * ValueReader} validates the tree against it, and the other classes convert the special cases.
  */
 @NullMarked
 package dev.waggle.compose.convert;

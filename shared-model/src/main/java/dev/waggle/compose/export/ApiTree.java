@@ -40,7 +40,7 @@ final class ApiTree {
     return tree;
   }
 
-  /** Makes the entries of all lists sparse, and sorts them. */
+  /** Removes the empty fields of all list entries, and sorts the lists. */
   static Object unordered(Object tree) {
     if (tree instanceof Map<?, ?> map) {
       map.values().forEach(ApiTree::unordered);

@@ -30,12 +30,12 @@ import java.util.stream.Stream;
 public final class ComposeExport {
   private static final String FILE = "compose.yaml";
 
-  /** The manager supplies these at each deploy. */
+  /** The fields that the manager fills in at each deploy. */
   private static final Pattern SUPPLIED =
       Pattern.compile(
           ".*\\.TaskTemplate\\.(ForceUpdate|Placement\\.Platforms|ContainerSpec\\.(Image|.*\\.(Secret|Config)ID))");
 
-  /** What a service gets from any stack that deploys it. */
+  /** The fields that a service gets from any stack that deploys it. */
   private static final Pattern FROM_STACK =
       Pattern.compile(
           ".*Labels\\.com\\.docker\\.stack\\.\\w+|EndpointSpec\\.Mode|TaskTemplate\\.Networks.*");
@@ -56,13 +56,13 @@ public final class ComposeExport {
   }
 
   /**
-   * The same for one service, which need not come from a file.
+   * Exports one service, which need not come from a Compose file.
    *
-   * @param stack empty if it has none
+   * @param stack empty if the service is in no stack
    */
   public static String ofService(String stack, Dialect dialect, StackSpecs running) {
     ServiceSpec spec = running.services().get(0);
-    // Only a stack can be loaded, and it puts its name before those of its services.
+    // Only a stack can be loaded, and loading prefixes service names with the stack's name.
     boolean isScoped = spec.nameOrEmpty().startsWith(stack + "_");
     String scope = isScoped ? stack : "s";
     ServiceSpec scoped =

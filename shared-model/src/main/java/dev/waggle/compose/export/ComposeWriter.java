@@ -115,7 +115,7 @@ final class ComposeWriter {
     return count % MEGABYTE == 0 ? count / MEGABYTE + "M" : Long.toString(count);
   }
 
-  /** As the file had it, unless another image was set since. A deploy pins it again. */
+  /** Returns the image as written in the file, unless it changed since. A deploy pins it again. */
   private static String image(Object service) {
     String running = text(service, "TaskTemplate.ContainerSpec.Image");
     List<String> same =
@@ -132,7 +132,7 @@ final class ComposeWriter {
     return own;
   }
 
-  /** From a line of {@code /etc/hosts}. */
+  /** Converts a line of {@code /etc/hosts} to entries of {@code extra_hosts}. */
   private static Stream<String> hosts(Object line) {
     String[] words = line.toString().strip().split("\\s+", -1);
     return Stream.of(words).skip(1).map(name -> name + ":" + words[0]);
@@ -169,7 +169,7 @@ final class ComposeWriter {
     return keys;
   }
 
-  /** Only the key {@code tmpfs} can say {@code exec}. Loading puts its mounts last. */
+  /** Only the key {@code tmpfs} can express {@code exec}. Loading puts its mounts last. */
   private Object mounts(List<?> mounts) {
     Map<String, List<Object>> keys = new LinkedHashMap<>();
     for (Object mount : mounts) {
@@ -205,7 +205,7 @@ final class ComposeWriter {
     return declare("volumes", source, own.map(options -> keys("volume", options)));
   }
 
-  /** Returns the object's key. It is external unless it has keys of its own. */
+  /** Adds a top-level definition, external if {@code own} is empty, and returns its key. */
   private String declare(String section, String name, Optional<Map<Object, Object>> own) {
     return add(
         section,

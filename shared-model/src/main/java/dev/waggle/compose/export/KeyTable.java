@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which key of a Compose file says which field of the API. */
+/** Maps the fields of the API to Compose keys, for the export. */
 final class KeyTable {
   /**
-   * Each paragraph is a form: its name, then rows of key, path and optionally the value's form.
-   * After {@code =} stands the value that needs no key. The key {@code <<} merges into its parent,
-   * and the path {@code .} is the object itself. {@link ComposeWriter} has the remaining forms.
+   * Each paragraph is a form: its name, then rows of key, path and optionally the value's form. A
+   * value after {@code =} is the default, and is omitted. The key {@code <<} merges into its
+   * parent, and the path {@code .} is the object itself. {@link ComposeWriter} has the remaining
+   * forms.
    */
   private static final String TABLE =
       """

@@ -1,4 +1,4 @@
-/** Running specs become a Compose file. */
+/** Exports the specs of running services as a Compose file. */
 @NullMarked
 package dev.waggle.compose.export;
 

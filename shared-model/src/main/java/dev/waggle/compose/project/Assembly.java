@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Makes one tree of a project's documents, with what they include and extend. */
+/** Merges a project's documents into one tree, resolving {@code include} and {@code extends}. */
 final class Assembly {
   private final Reading reading;
   private final Merger merger;
@@ -30,7 +30,7 @@ final class Assembly {
     this.merger = new Merger(reading, Dialect.COMPOSE);
   }
 
-  /** Those of the project that defines a service, secret or config. */
+  /** Returns the variables of the project that defines a service, secret or config. */
   Variables variablesOf(Node node) {
     return Objects.requireNonNull(variablesByFile.get(node.file()));
   }
@@ -71,7 +71,7 @@ final class Assembly {
     return reading.usage.composeFiles.contains(node.file());
   }
 
-  /** The including file overrides the included ones, and an earlier of those a later one. */
+  /** The including file overrides included files, and earlier includes override later ones. */
   private Node withIncluded(Node document, Scope scope) {
     including.push(document.file());
     List<Node> layers = new ArrayList<>(List.of(document));
@@ -104,7 +104,7 @@ final class Assembly {
     return merge(documents, inner, Dialect.COMPOSE);
   }
 
-  /** The named service of a document, which no longer has {@code extends} afterwards. */
+  /** Resolves the {@code extends} of a document's service in place, and returns the service. */
   private Node extended(Node document, Node name, Variables variables) {
     Optional<Node> found = document.get("services").flatMap(all -> all.get(name.text()));
     if (found.isEmpty() && reading.usage.incomplete) {

@@ -11,7 +11,7 @@ import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 
 /**
- * A file's text, however it was saved: without byte order marks, and with line feeds.
+ * A file's text, decoded from any encoding, without byte order marks and with LF line ends.
  *
  * @param guessedAt the first line that is not Unicode, so that Windows-1252 was assumed; else 0
  */
@@ -42,7 +42,7 @@ record Decoded(String text, int guessedAt) {
     return bytes[1] == 0 ? UTF_16LE : UTF_8;
   }
 
-  /** Joined files have a mark in the middle, and Windows's {@code copy} ends them with Ctrl-Z. */
+  /** Concatenated files have a BOM in the middle, and Windows's {@code copy} appends Ctrl-Z. */
   private static String clean(String text) {
     return text.replaceAll("\r\r?\n|\r", "\n").replaceAll("(?m)^\\uFEFF+|\\x1a\\z", "");
   }

@@ -53,12 +53,12 @@ final class EnvFile {
     }
   }
 
-  /** The line that cannot be read. */
+  /** The position of the first malformed line, if any. */
   Optional<Node> mistake() {
     return position < text.length() ? Optional.of(Node.at(file, line)) : Optional.empty();
   }
 
-  /** Only those variables of a file, on their lines, and no comment unless a reading has it. */
+  /** Returns a file's text with only the named variables' entries, at their line numbers. */
   static String only(Collection<EnvFile> readings, Predicate<String> names) {
     BitSet used = new BitSet();
     readings.stream()

@@ -5,7 +5,7 @@ import dev.waggle.compose.tree.Node;
 import java.util.Collection;
 import java.util.List;
 
-/** The short and long forms of values, as far as loading must know them. */
+/** Helpers for the short and long syntax of values, as far as merging needs them. */
 final class Forms {
   private Forms() {}
 
@@ -23,7 +23,6 @@ final class Forms {
     return node.text();
   }
 
-  /** Empty if the key is absent. */
   static String text(Node map, String key) {
     return map.get(key).map(Node::text).orElse("");
   }
@@ -47,7 +46,7 @@ final class Forms {
     return list;
   }
 
-  /** The short form itself, or the first of the long form's keys. It may have no other keys. */
+  /** Returns a short form itself, or the long form's {@code keys[0]}. Rejects unknown keys. */
   static Node subject(Node node, String... keys) {
     List<String> known = List.of(keys);
     for (Node entry : node.entries()) {
@@ -82,7 +81,7 @@ final class Forms {
     return node.tag().equals(Node.RESET);
   }
 
-  /** Removes what is tagged {@code !reset}, and all tags: they have done their work. */
+  /** After merging, removes the values tagged {@code !reset}, and all tags. */
   static Node settled(Node node) {
     for (Node entry : node.entries()) {
       if (isReset(entry)) {

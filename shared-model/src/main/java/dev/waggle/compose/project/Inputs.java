@@ -5,14 +5,14 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.stack.Input;
 import java.util.Optional;
 
-/** Files and variables from outside. What is required and absent is noted at the given place. */
+/** Supplies files and variables. A missing required input is reported at the given node. */
 public interface Inputs {
-  /** What it means if a file cannot be read. */
+  /** How to treat a file that cannot be read. */
   enum Need {
     REQUIRED,
-    /** It may be absent, but neither unreadable nor too large. */
+    /** The file may be absent, but neither unreadable nor too large. */
     OPTIONAL,
-    /** Nothing. */
+    /** No failure is reported. */
     PROBE
   }
 
@@ -20,7 +20,7 @@ public interface Inputs {
 
   Optional<String> variable(String name);
 
-  /** Bytes that may become a secret and nothing else. */
+  /** Returns an input that was restored from a secret. It may only supply a secret. */
   Optional<Payload> secret(Input.Kind kind, String name);
 
   /** Probes the source of a bind, unless it links out of the project. */

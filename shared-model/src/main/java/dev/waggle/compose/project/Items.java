@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What makes two items of a service's list the same, so that the later replaces the earlier. */
+/** Defines which items of a service's list are duplicates. The later replaces the earlier. */
 final class Items {
   private static final Pattern PORT =
       Pattern.compile("(?:(?:(.{0,50}):)?([\\d-]{0,11}):)?([\\d-]{1,11})(?:/(\\w+))?");
@@ -25,7 +25,7 @@ final class Items {
 
   private Items() {}
 
-  /** Empty if the list may have an item twice. */
+  /** Returns the function that gives an item's key, or empty if the list allows duplicates. */
   static Optional<Function<Node, String>> identity(String list, Dialect rules) {
     boolean docker = rules == Dialect.DOCKER;
     return switch (list) {
@@ -51,7 +51,7 @@ final class Items {
     };
   }
 
-  /** The ports of a range one by one, because an override can name one of them. */
+  /** Expands a port range to single ports, because an override can name one of them. */
   static List<Node> singlePorts(Node item, Budget budget) {
     Matcher range = RANGE.matcher(item.text());
     if (!range.matches()) {
@@ -71,7 +71,7 @@ final class Items {
         .toList();
   }
 
-  /** A mapping of {@code extra_hosts} as its list. */
+  /** Converts the mapping syntax of {@code extra_hosts} to the list syntax. */
   static List<Node> hosts(Node node, Budget budget) {
     List<Node> hosts = new ArrayList<>();
     for (Node host : node.entries()) {

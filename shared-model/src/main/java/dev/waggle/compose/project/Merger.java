@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lays one tree over another, and uses both up. Mappings merge, lists append and scalars replace,
- * but for the paths in the tables. A {@code !reset} stays until {@link Forms#settled}, because it
- * applies both to what a service extends and to earlier files.
+ * Merges an override into a base tree, mutating both. Mappings merge, lists append and scalars
+ * replace, except at the paths listed below. A {@code !reset} stays until {@link Forms#settled},
+ * because it applies both to what a service extends and to earlier files.
  */
 final class Merger {
   /** The path of each service. */
@@ -70,7 +70,7 @@ final class Merger {
     return base;
   }
 
-  /** Leaves each item of a service's lists there once. */
+  /** Removes duplicate items from a service's lists. */
   void distinct(Node service) {
     for (Node list : service.entries()) {
       if (list.isList() && Items.identity(list.name(), rules).isPresent()) {
@@ -206,7 +206,7 @@ final class Merger {
     return map;
   }
 
-  /** The override's subnets count; each inherits from the earlier pool with the same subnet. */
+  /** Keeps only the override's pools. Each inherits from the base pool with the same subnet. */
   private Node pools(Node base, Node over) {
     Map<String, Node> earlier = new HashMap<>();
     base.items().forEach(pool -> earlier.put(Forms.text(pool, "subnet"), Forms.mapping(pool)));

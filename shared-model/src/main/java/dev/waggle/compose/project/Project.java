@@ -36,19 +36,17 @@ public record Project(
     Node root,
     Notes notes,
     Reader reader) {
-  /** The bytes of secrets, configs and mounted files. A revision does not keep them as source. */
+  /** Reads secrets, configs and mounted files. A stack revision does not store their bytes. */
   public interface Reader {
-    /**
-     * The file whose path is the node's text. If empty, the error and what is missing are noted.
-     */
+    /** Reads the file that the node names. On failure, reports an error and returns empty. */
     Optional<Payload> file(Node path, int mostBytes, boolean secret);
 
-    /** The variable whose name is the node's text. If empty, the same is noted. */
+    /** Reads the variable that the node names. If unset, reports an error and returns empty. */
     Optional<String> variable(Node name, boolean secret);
 
     /**
-     * For a bind; it notes nothing. It does not say why there is no file, because a manager cannot
-     * tell a directory from what was not sent.
+     * Reads the source of a bind mount, if it is a file. Reports no error, because a manager cannot
+     * distinguish a directory from a file that was not sent.
      */
     Optional<Payload> fileIfThere(Node bind, String path, int mostBytes);
   }

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One load: finds a project's files, name and profiles, and gives the {@link Project}. */
+/** Finds a project's files, name and profiles, and builds the {@link Project}. Single-use. */
 public final class ProjectLoader implements Project.Reader {
   private static final int MOST_SERVICES = 200;
   private static final List<String> DEFAULT_FILES =
@@ -51,12 +51,12 @@ public final class ProjectLoader implements Project.Reader {
   }
 
   /**
-   * Empty if a Compose file could not be read.
+   * Loads the project. Returns empty if a Compose file could not be read.
    *
    * @throws LoadException also from the project's reader
    */
   public Optional<Project> load(Optional<String> givenName) {
-    // A client can make these as long as a request.
+    // Only the request's size limits these values, so charge them to the budget.
     request.directory().ifPresent(this::normal);
     reading.budget.spend(NOWHERE, request.profiles().size(), 0);
     request.envFiles().forEach(file -> variables.read(NOWHERE, normal(file), Need.REQUIRED));
@@ -95,7 +95,7 @@ public final class ProjectLoader implements Project.Reader {
     return name;
   }
 
-  /** What a revision keeps of all that was read. */
+  /** Returns the inputs that a stack revision stores. */
   public KeptSource kept(
       Map<String, Payload> read, Map<String, String> set, List<Supply> supplies) {
     return reading.usage.kept(

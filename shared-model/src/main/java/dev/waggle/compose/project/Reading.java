@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What the steps of one load share. They read text and report on templates through it. */
+/** The shared state of one load. It reads files and reports interpolation errors. */
 final class Reading {
   static final int LARGEST_FILE = 1 << 20;
   private static final int LONGEST_PATH = 4096;
   static final Node NOWHERE = Node.at("", 0);
 
-  /** Files that include each other twice are read exponentially often, however small they are. */
+  /** The minimum cost of a file: repeated includes read even tiny files exponentially often. */
   private static final int VALUES_A_FILE = 100;
 
   final Budget budget = new Budget();
@@ -77,7 +77,7 @@ final class Reading {
                         raw, unused -> new EnvFile(path, text(path, bytes, need), raw, budget)));
   }
 
-  /** The entries, paid for. */
+  /** Returns an env file's entries, and charges them to the budget. */
   List<EnvFile.Entry> entries(EnvFile file, Need need) {
     if (need != Need.PROBE) {
       file.mistake()
@@ -92,7 +92,7 @@ final class Reading {
     return file.entries;
   }
 
-  /** The path that a value names, as one of the project. */
+  /** Resolves a path against {@code directory}, to a project-relative or absolute path. */
   String path(Node at, String directory, String path) {
     int length = directory.length() + path.length();
     if (length > LONGEST_PATH) {

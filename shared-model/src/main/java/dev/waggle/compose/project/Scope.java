@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The directory and variables of a file. It makes the file's documents independent of both. */
+/** The directory and variables of a Compose file. Resolves its paths and interpolates it. */
 record Scope(Reading reading, String directory, Variables variables) {
   private static final List<String> SECTIONS =
       List.of("services", "networks", "volumes", "secrets", "configs");
@@ -42,7 +42,7 @@ record Scope(Reading reading, String directory, Variables variables) {
     return document;
   }
 
-  /** The project's path of a file that this one names. */
+  /** Resolves the path of an included or extended file. Rejects URLs. */
   String local(Node path) {
     if (URL.matcher(Forms.text(path)).lookingAt()) {
       throw new LoadException(path, "a URL is not loaded; download the file and name its path");

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** One text with its variables replaced, and what was wrong with it. It notes nothing itself. */
+/** Interpolates the variables of one string, and collects errors for the caller to report. */
 final class Template {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_]\\w*+");
   private static final Pattern COMPOSE =
@@ -21,10 +21,10 @@ final class Template {
   private static final String DOCKER_BODY = "(" + NAME + "(?::?[-?][^}]*+)?)";
   private static final Pattern DOCKER = Pattern.compile("\\$(?:(\\$)|(\\{)?" + DOCKER_BODY + ")?");
 
-  /** Names without a value or default. An empty one stands for a name that must not be shown. */
+  /** Variables without value or default. An empty name replaces one that must not be shown. */
   final Set<String> unset = new LinkedHashSet<>();
 
-  /** Names that must have a value and have none, with their author's message. */
+  /** Required variables that have no value, each with the error message from the file. */
   final Map<String, String> required = new LinkedHashMap<>();
 
   private final StringBuilder out = new StringBuilder();
@@ -80,7 +80,7 @@ final class Template {
     out.append(text, from, text.length());
   }
 
-  /** As Compose counts: it skips what follows an opening brace, and else takes the line's last. */
+  /** As Compose: skips the character after an opening brace; falls back to the last closer. */
   private int closingBrace(String text, int from) {
     int open = 1;
     int last = -1;
@@ -125,7 +125,7 @@ final class Template {
         } else {
           operate(body.substring(0, cut), operator, body.substring(cut + operator.length()))
               .ifPresent(out::append);
-          // Without braces this may be the rest of a password: Compose's reading says what to do.
+          // Without braces this may be part of a password, so fall back to Compose's syntax.
           malformed = !braced && !required.isEmpty();
         }
       }
@@ -133,7 +133,7 @@ final class Template {
     out.append(text, from, text.length());
   }
 
-  /** Appends the variable's value, or returns the word if that applies instead. */
+  /** Appends the variable's value, or returns the default or alternative if that applies. */
   private Optional<String> operate(String name, String operator, String word) {
     Optional<String> value =
         variables.apply(name).filter(text -> !text.isEmpty() || !operator.startsWith(":"));
@@ -147,7 +147,7 @@ final class Template {
     return value.isEmpty() && operator.endsWith("-") ? Optional.of(word) : Optional.empty();
   }
 
-  /** In {@code pa$sword} the name is half of a password. */
+  /** Hides the name of an unset variable if it may be part of a password: {@code pa$sword}. */
   private void plain(String name, String text, int dollar) {
     boolean startsWord = dollar == 0 || " \n\"'=:/".indexOf(text.charAt(dollar - 1)) >= 0;
     boolean meant =

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What each file and variable was used for. That decides what a revision keeps. */
+/** Records how each file and variable was used, which decides what a stack revision stores. */
 final class Usage {
   final Set<String> composeFiles = new LinkedHashSet<>();
 
@@ -42,7 +42,7 @@ final class Usage {
   /** The variables that a variable's line refers to. */
   final Map<String, Set<String>> madeOf = new HashMap<>();
 
-  /** Variables in extensions, which can require them. */
+  /** Variables in {@code x-} extensions. Those are dropped, but can still require a variable. */
   final Set<String> checked = new HashSet<>();
 
   /** Whether a Compose file could not be read. */
@@ -85,9 +85,7 @@ final class Usage {
         supplies.stream().filter(supply -> restores(supply.input(), hidden)).toList());
   }
 
-  /**
-   * A variable that is put back overrides all env files. So it must be gone, and have one value.
-   */
+  /** A restored variable overrides all env files, so it must be secret-only and unambiguous. */
   private boolean restores(Input input, Set<String> hidden) {
     return input.kind() == Input.Kind.FILE
         || (hidden.contains(input.name())

@@ -26,7 +26,7 @@ final class Variables {
     this.outer = outer;
   }
 
-  /** Those of an included project. */
+  /** Returns a new scope for an included project. */
   Variables inner() {
     return new Variables(reading, this::peek);
   }
@@ -35,13 +35,13 @@ final class Variables {
     stack = Optional.of(name);
   }
 
-  /** A value that may reach a spec. */
+  /** Returns a variable's value, and records that it may end up in a spec. */
   Optional<String> get(String name) {
     reading.usage.open.add(name);
     return unsealed(name);
   }
 
-  /** A value that reaches at most a secret. Only this may have been restored from one. */
+  /** Returns a value for a secret. Only this method returns values restored from secrets. */
   Optional<String> secret(String name) {
 
     return peek(name)
@@ -53,14 +53,14 @@ final class Variables {
                     .map(bytes -> new String(bytes.bytes(), StandardCharsets.UTF_8)));
   }
 
-  /** For an extension, which is dropped: it only matters whether the variable is set. */
+  /** Looks up a variable of an {@code x-} extension, where it only matters whether it is set. */
   private Optional<String> checked(String name) {
     reading.usage.checked.add(name);
     return peek(name)
         .or(() -> reading.inputs.secret(Input.Kind.VARIABLE, name).map(unused -> "set"));
   }
 
-  /** The user believes that a kept variable is set, so it must not fall back to a default. */
+  /** Reports a variable that is stored only in a secret: it must not silently get a default. */
   private Optional<String> unsealed(String name) {
     Optional<String> value = peek(name);
     if (value.isEmpty() && reading.inputs.secret(Input.Kind.VARIABLE, name).isPresent()) {
@@ -70,7 +70,7 @@ final class Variables {
     return value;
   }
 
-  /** Records no use. */
+  /** Looks up a variable without recording its use. */
   private Optional<String> peek(String name) {
     if (name.equals(PROJECT_NAME) && stack.isPresent() && !reading.isDocker()) {
       return stack;

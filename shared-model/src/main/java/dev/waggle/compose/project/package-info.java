@@ -1,4 +1,4 @@
-/** A project's files and variables become one tree. */
+/** Merges a project's Compose files and variables into one tree. */
 @NullMarked
 package dev.waggle.compose.project;
 

@@ -1,8 +1,8 @@
 package dev.waggle.compose.tree;
 
-/** Bounds the time and memory of one load. Each step that can multiply its input pays here. */
+/** Bounds the time and memory of one load. Each step that can expand its input is charged. */
 public final class Budget {
-  /** Of values, of defaults of variables, of {@code extends} and of {@code include}. */
+  /** The nesting limit of values, variable defaults, {@code extends} and {@code include}. */
   private static final int DEEPEST = 50;
 
   private static final int LONGEST_VALUE = 1 << 20;
@@ -16,7 +16,7 @@ public final class Budget {
     }
   }
 
-  /** Later steps split a value, and each part takes many times its characters. */
+  /** Limits a value's length: later steps split it, which multiplies its memory use. */
   public static void checkLength(Node at, String what, int length) {
     if (length > LONGEST_VALUE) {
       throw new LoadException(at, what + " is longer than 1 MB; shorten it");

@@ -1,6 +1,6 @@
 package dev.waggle.compose.tree;
 
-/** An error after which more notes would only mislead. The loader makes it a note. */
+/** A fatal error that ends the load, as further notes would mislead. It becomes a note. */
 public final class LoadException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -4,9 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Go's parser takes some things that ours refuses: {@code [wget, -O, -]}, {@code [serve, :80]},
- * {@code &php8.3} and {@code "it\'s"}. Their special character is parsed as a Unicode noncharacter,
- * and restored in each value. So it does no harm to mask one that needed no mask.
+ * Lets our YAML parser accept input that Go's accepts: {@code [wget, -O, -]}, {@code [serve, :80]},
+ * {@code &php8.3} and {@code "it\'s"}. The special character is replaced with a Unicode
+ * noncharacter for parsing, and restored in each value. So needless masking is harmless.
  */
 final class Masks {
   private static final Pattern SPOT =

@@ -9,8 +9,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A YAML value and where it was written. No reader throws: a node of another kind has no text, keys
- * or items.
+ * A YAML value and where it was written. No accessor throws: a node of another kind has no text,
+ * keys or items.
  *
  * <p>A node has one parent; an alias is a copy. A tree is confined to one thread.
  */
@@ -52,7 +52,7 @@ public final class Node {
     items = kind == Kind.LIST ? new ArrayList<>() : List.of();
   }
 
-  /** An empty mapping; also a place for notes on what is not YAML. */
+  /** Creates an empty mapping. It also serves as the position of notes on non-YAML input. */
   public static Node at(String file, int line) {
     return new Node(Kind.MAP, "", "", file, line);
   }
@@ -78,17 +78,17 @@ public final class Node {
     return !isMap() && !isList() && !isNull();
   }
 
-  /** As Go prints the value: {@code 0440} is {@code 288}, {@code True} is {@code true}. */
+  /** The value as Go prints it: {@code 0440} is {@code 288}, {@code True} is {@code true}. */
   public String text() {
     return text;
   }
 
-  /** As it was written, without quotes and with variables replaced. */
+  /** The value as written, without quotes and with variables replaced. */
   public String raw() {
     return raw;
   }
 
-  /** Such as {@code !reset}; mostly empty. */
+  /** The YAML tag, such as {@code !reset}; usually empty. */
   public String tag() {
     return tag;
   }
@@ -97,12 +97,12 @@ public final class Node {
     return file;
   }
 
-  /** In a mapping, the line of its key. */
+  /** The line number. A value in a mapping has the line of its key. */
   public int line() {
     return line;
   }
 
-  /** Its key in a mapping, or its index in a list. */
+  /** The node's key in a mapping, or its index in a list. */
   public String name() {
     return name;
   }
@@ -123,7 +123,6 @@ public final class Node {
     return new Note(level, file, line, key(), message);
   }
 
-  /** The items of a list. */
   public List<Node> items() {
     return List.copyOf(items);
   }
@@ -133,7 +132,6 @@ public final class Node {
     return List.copyOf(entries.values());
   }
 
-  /** The entries or the items. */
   public List<Node> children() {
     return isMap() ? entries() : items();
   }
@@ -148,12 +146,12 @@ public final class Node {
     return Optional.ofNullable(entries.get(key)).filter(value -> !value.isNull());
   }
 
-  /** A new empty mapping, list or null with this node's place. */
+  /** A new empty mapping, list or null with this node's position. */
   public Node empty(Kind newKind) {
     return placed(new Node(newKind, "", "", file, line));
   }
 
-  /** A new text with this node's place. */
+  /** A new text node with this node's position. */
   public Node withText(String newText) {
     return placed(new Node(Kind.TEXT, newText, newText, file, line));
   }
@@ -193,7 +191,7 @@ public final class Node {
     items.add(item);
   }
 
-  /** As {@link #get}, and the key is gone. */
+  /** Removes the key, and returns its value unless that is absent or null. */
   public Optional<Node> remove(String key) {
     Optional<Node> value = get(key);
     if (isMap()) {

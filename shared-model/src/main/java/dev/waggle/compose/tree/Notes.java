@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The notes of one load, each once. A text must not quote a value: it could be a password. */
+/** Collects one load's distinct notes. A note must not quote a value: it may be a password. */
 public final class Notes {
-  /** Of each level, so that warnings never hide an error. */
+  /** The limit on notes per level, so that warnings never hide an error. */
   public static final int MOST = 200;
 
   private static final int LONGEST = 600;
@@ -22,7 +22,7 @@ public final class Notes {
 
   private final Map<Level, Set<Note>> byLevel = new EnumMap<>(Level.class);
 
-  /** A key as a note may show it. After a typo such as {@code PASSWORD=x: y} it holds a value. */
+  /** Truncates a key for display: after a typo like {@code PASSWORD=x: y} it holds a value. */
   public static String name(String key) {
     var start = NAME.matcher(key);
     return start.lookingAt() && start.end() < key.length() ? start.group() + "..." : key;

@@ -32,7 +32,7 @@ public final class YamlReader {
   private static final String STANDARD = "tag:yaml.org,2002:";
   private static final Set<String> TAGS = Set.of("", "!", Node.RESET, Node.OVERRIDE);
 
-  /** By words of the parser's message, which is never shown: it quotes the file. */
+  /** Advice by keywords of the parser's message, which is never shown: it quotes the file. */
   private static final String[][] ADVICE = {
     {"TAB", "indent with spaces, not with tabs"},
     {"escape", "in double quotes a backslash starts an escape; use single quotes"},
@@ -176,7 +176,7 @@ public final class YamlReader {
     map.put(key.raw(), value);
   }
 
-  /** Own keys win, then earlier mappings. */
+  /** Applies the merge key. The mapping's own keys win, then those of earlier sources. */
   private static void inherit(Node map, Node merged) {
     for (Node source : merged.isList() ? merged.items() : List.of(merged)) {
       if (!source.isMap()) {

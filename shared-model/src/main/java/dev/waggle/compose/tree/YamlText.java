@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Writes maps, lists, texts, numbers, booleans and nulls as YAML that every reader types alike. */
+/** Writes maps, lists and scalars as YAML from which all parsers infer the same types. */
 public final class YamlText {
   private static final Pattern PLAIN =
       Pattern.compile(
@@ -18,7 +18,7 @@ public final class YamlText {
 
   private YamlText() {}
 
-  /** A node is written so that it loads to the same again. Other texts keep their {@code $}. */
+  /** Returns YAML. Escapes {@code $} only in a {@link Node}, so that it reloads unchanged. */
   public static String of(@Nullable Object value) {
     StringBuilder out = new StringBuilder();
     write(out, value instanceof Node node ? plain(node) : value, "", "", "");

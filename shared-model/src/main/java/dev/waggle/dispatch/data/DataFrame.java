@@ -3,9 +3,8 @@ package dev.waggle.dispatch.data;
 import java.nio.ByteBuffer;
 
 /**
- * A call about data has one frame in each direction: a byte, the length of the JSON, and the JSON.
- * The byte is {@link #PURPOSE} before a {@link DataQuery}. Only a {@link #REPORT} answers with
- * JSON.
+ * The framing of a data query and its answer: a type byte, the length of the JSON, and the JSON. A
+ * {@link DataQuery} has the type {@link #PURPOSE}. Only a {@link #REPORT} answer has JSON.
  */
 public final class DataFrame {
   public static final byte PURPOSE = 3;
@@ -17,7 +16,7 @@ public final class DataFrame {
 
   public static final int HEADER_BYTES = 1 + Integer.BYTES;
 
-  /** Of the JSON: some 30,000 volumes. */
+  /** The limit on the JSON, enough for about 30,000 volumes. */
   public static final int MAX_BYTES = 4 << 20;
 
   private DataFrame() {}

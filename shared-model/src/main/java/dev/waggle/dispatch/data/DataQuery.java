@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * Asks a node what data it has. A {@link DataReport} answers.
  *
- * @param volumes the beginnings of the names of local volumes; the empty text asks for all
- * @param paths absolute, on the engine's host
- * @param images whose {@code VOLUME}s are wanted; none is pulled
- * @param projects of Compose, or stacks, whose containers are wanted whatever they mount
+ * @param volumes name prefixes of local volumes; the empty string matches all
+ * @param paths absolute paths on the engine's host
+ * @param images the images whose {@code VOLUME}s to report; none is pulled
+ * @param projects the Compose projects or stacks whose containers to report, whatever they mount
  */
 public record DataQuery(
     List<String> volumes, List<String> paths, List<String> images, List<String> projects) {

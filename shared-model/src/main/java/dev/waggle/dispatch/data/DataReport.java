@@ -7,12 +7,12 @@ import java.util.Map;
  * A node's complete answer to a {@link DataQuery}.
  *
  * @param storage equal for nodes that share one engine, and only for those
- * @param volumes those of the query that exist on the node's own disk
- * @param paths one for each of the query
- * @param containers in any state, that mount something of the query or belong to its projects
+ * @param volumes the queried volumes that exist on the node's own disk
+ * @param paths one entry for each queried path
+ * @param containers all containers, running or not, with a queried mount or project
  * @param imageVolumes the {@code VOLUME}s of each image of the query that the node has
- * @param remoteVolumes those that the query names in full, and that are on a file server or a
- *     plugin's. A spec does not show that of an external volume
+ * @param remoteVolumes the volumes, queried by full name, that are on a file server or use a
+ *     plugin. A spec does not reveal this for an external volume
  */
 public record DataReport(
     String storage,
@@ -21,7 +21,6 @@ public record DataReport(
     List<DataUser> containers,
     Map<String, List<String>> imageVolumes,
     List<String> remoteVolumes) {
-  /** Of a node without remote volumes. */
   public DataReport(
       String storage,
       List<VolumeCopy> volumes,
@@ -66,7 +65,7 @@ public record DataReport(
    * A container.
    *
    * @param running also if it is paused or restarting
-   * @param task its id; empty text unless it is a task of a swarm
+   * @param task the task id; empty unless the container is a swarm task
    * @param project Compose's project, or the task's stack; may be empty text
    * @param service Compose's service, or the task's without the stack's prefix; may be empty text
    */

@@ -1,4 +1,4 @@
-/** What a manager asks a node about the volumes and directories on its disks. */
+/** A manager's queries to a node about the volumes and directories on its disks. */
 @NullMarked
 package dev.waggle.dispatch.data;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** All that a manager may ask of another node's engine. The names are part of the protocol. */
+/** The calls a manager may make to another node's engine. The names are part of the protocol. */
 public enum ContainerOperation {
   INSPECT("GET", "containers", "json"),
   TOP("GET", "containers", "top"),
@@ -16,9 +16,9 @@ public enum ContainerOperation {
   ATTACH("POST", "containers", "attach"),
   ATTACH_WEBSOCKET("GET", "containers", "attach/ws"),
   RESIZE("POST", "containers", "resize"),
-  /** {@code docker attach} learns the exit code by it. */
+  /** {@code docker attach} uses this to get the exit code. */
   WAIT("POST", "containers", "wait"),
-  /** {@code docker attach} passes Ctrl-C on by it. */
+  /** {@code docker attach} uses this to forward Ctrl-C. */
   SIGNAL("POST", "containers", "kill"),
   EXEC_CREATE("POST", "containers", "exec"),
   EXEC_START("POST", "exec", "start"),
@@ -36,9 +36,9 @@ public enum ContainerOperation {
   }
 
   /**
-   * The one that a request asks for.
+   * Returns the operation that matches a request.
    *
-   * @param path its segments without the API version; the second names the container or the exec
+   * @param path the segments after the API version; the second names the container or the exec
    */
   public static Optional<ContainerOperation> of(String method, List<String> path) {
     if (path.size() < 3) {
@@ -54,7 +54,7 @@ public enum ContainerOperation {
         .findFirst();
   }
 
-  /** Empty for one that only a newer version knows. */
+  /** Returns the operation of that name, or empty if only a newer version knows it. */
   public static Optional<ContainerOperation> named(String name) {
     return Stream.of(values()).filter(it -> it.name().equals(name)).findFirst();
   }
@@ -63,7 +63,7 @@ public enum ContainerOperation {
     return method;
   }
 
-  /** Its path for the container or the exec of that id. */
+  /** The engine API path for the container or exec with that id. */
   public String path(String id) {
     return "/" + collection + "/" + id + "/" + action;
   }
@@ -72,7 +72,7 @@ public enum ContainerOperation {
     return collection.equals("exec");
   }
 
-  /** Whether the engine may make the connection the streams of a process. */
+  /** Whether the engine may hijack the connection for a process's standard streams. */
   public boolean mayHijack() {
     return this == ATTACH || this == ATTACH_WEBSOCKET || this == EXEC_START;
   }

@@ -7,59 +7,57 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The kinds of frames in a call about a container. A frame is the ordinal of its kind in one byte,
- * the length of its content in two, and the content. New kinds go to the end.
+ * The frame types of a container operation that a manager relays to an agent. A frame is the type's
+ * ordinal (1 byte), the content length (2 bytes) and the content. Add new types at the end.
  */
 public enum ExecFrame {
-  /** The manager's first: {@link Open} as JSON. */
+  /** The manager's first frame: {@link Open} as JSON. */
   OPEN,
   /** The agent has found the container: {@link Ready} as JSON. */
   READY,
-  /** Instead of that, or of the engine's answer: {@link Refusal} as JSON. */
+  /** Replaces {@link #READY} or the engine's answer: {@link Refusal} as JSON. */
   REFUSAL,
-  /** The manager's second: {@link Head} as JSON. */
+  /** The manager's second frame: {@link Head} as JSON. */
   HEAD,
-  /** From the manager the body, then a process's input; from the agent what the engine sends. */
+  /** From the manager: the request body, then stdin. From the agent: the engine's output. */
   DATA,
-  /** The end of each of these three. */
+  /** Ends the request body, stdin or the engine's output. */
   END,
-  /** Says only that the sender lives; each side sends one every second. */
+  /** A keep-alive. Each side sends one every second. */
   ALIVE,
-  /** From the agent: the engine has all of a process's input, or takes no more. */
+  /** From the agent: the engine has received all of stdin, or accepts no more. */
   DELIVERED;
 
-  /** The first byte of such a call. */
+  /** The first byte of a call, which selects this protocol. */
   public static final byte PURPOSE = 2;
 
   public static final int HEADER_BYTES = 3;
   public static final int MOST_BYTES = 0xffff;
 
   /**
-   * What the call is about.
+   * The target and operation of the call.
    *
    * @param operation the name of a {@link ContainerOperation}
    * @param exec the engine's id of an exec, if the operation is about one
    */
   public record Open(TaskId task, String operation, Optional<String> exec) {}
 
-  /**
-   * The agent waits for the request. Its engine speaks these versions; each is empty if unknown.
-   */
+  /** The agent awaits the request. Has its engine's API version range; empty if unknown. */
   public record Ready(String lowestApi, String highestApi) {}
 
   /**
-   * Nothing was asked of the engine.
+   * The agent refused the request, and did not pass it to the engine.
    *
-   * @param status of HTTP
-   * @param reason words that follow the node's name
+   * @param status the HTTP status
+   * @param reason the error message, to be prefixed with the node's name
    */
   public record Refusal(long status, String reason) {}
 
   /**
-   * What a client may choose of a request. The agent writes the request itself.
+   * The parts of a request that the client controls. The agent builds the request itself.
    *
    * @param query as it was sent, without the question mark
-   * @param headers of {@link #HEADERS}
+   * @param headers only those in {@link #HEADERS}
    * @param length of the body in bytes, -1 if it is not known
    * @param oldHttp whether the client speaks HTTP/1.0, which has no chunks
    */
@@ -85,15 +83,14 @@ public enum ExecFrame {
     }
   }
 
-  /** The kind that a frame's first byte names; empty if there is none. */
   public static Optional<ExecFrame> of(int first) {
     return first >= 0 && first < values().length ? Optional.of(values()[first]) : Optional.empty();
   }
 
   /**
-   * What stands before a content of so many bytes.
+   * Returns the frame header for content of {@code length} bytes.
    *
-   * @throws IllegalArgumentException if they are more than {@link #MOST_BYTES}
+   * @throws IllegalArgumentException if the length exceeds {@link #MOST_BYTES}
    */
   public byte[] header(int length) {
     if (length > MOST_BYTES) {

@@ -1,4 +1,4 @@
-/** What a manager and an agent say in a call about the container of a task. */
+/** The protocol by which a manager relays container operations, such as exec, to an agent. */
 @NullMarked
 package dev.waggle.dispatch.exec;
 

@@ -2,7 +2,7 @@ package dev.waggle.dispatch.lean;
 
 import java.io.ByteArrayOutputStream;
 
-/** Random text as bits, which no compression would shorten: 130 for an id, 48 for a short id. */
+/** Bit-packs random ids, which do not compress: 130 bits for an id, 48 for a short id. */
 enum Digits {
   ID(36, 5, 26, 25),
   SHORT_ID(16, 6, 24, 12);

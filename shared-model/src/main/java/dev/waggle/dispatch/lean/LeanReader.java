@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Restores one message from its lean form. Each row uses up an id or a row of the held table, so a
- * short message cannot stand for many.
+ * Decodes one message from a {@link LeanTable}. Each row consumes an id or a row of the held table,
+ * so a short message cannot expand to many rows.
  */
 public final class LeanReader {
   private final List<NodeId> nodes;
@@ -123,7 +123,7 @@ public final class LeanReader {
         });
   }
 
-  /** No two tasks have the same address. If they had, the check would find a wrong choice. */
+  /** No two tasks share an address. If they did, the checksum would detect a wrong match. */
   private static Map<Address, MemberRow> tasksAt(Set<Address> addresses, List<MemberRow> held) {
     Set<String> ips = addresses.stream().map(Address::ip).collect(Collectors.toSet());
     Map<Address, MemberRow> found = new HashMap<>();

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A table's message with its members as columns, but for their random parts ({@link Digits}). A
- * column has the differences between its numbers. Rows are in the order of their addresses, in
- * which they were mostly made, so the differences repeat and compress well.
+ * The compact encoding of a network table message. Members are stored in delta-encoded columns,
+ * except for their random ids ({@link Digits}). Rows are sorted by address, which is mostly their
+ * order of creation, so the deltas repeat and compress well.
  *
- * @param rest the message without the members that the columns have
- * @param check of the ids that the columns stand for: it fails if the receiver has another table
+ * @param rest the message without the members that are in the columns
+ * @param check a checksum of the encoded ids, which fails if the receiver holds another table
  */
 public record LeanTable(Networks rest, List<Rows> rows, List<Patches> patches, long check) {
   /** A task has the container's name, its host name and its short id. */
@@ -42,7 +42,7 @@ public record LeanTable(Networks rest, List<Rows> rows, List<Patches> patches, l
 
   public record Name(String beginning, Ending ending) {}
 
-  /** What a row adds to the beginning of a name. */
+  /** The per-row suffix that follows a name's shared prefix. */
   public enum Ending {
     NONE,
     SLOT_AND_ID,
@@ -50,11 +50,7 @@ public record LeanTable(Networks rest, List<Rows> rows, List<Patches> patches, l
     SHORT_ID
   }
 
-  /**
-   * Rows that the receiver has, and that change alike.
-   *
-   * @param addresses the first one of each row
-   */
+  /** Rows that the receiver has and that change alike, identified by their first address. */
   public record Patches(Patch patch, List<Long> addresses) {}
 
   /**

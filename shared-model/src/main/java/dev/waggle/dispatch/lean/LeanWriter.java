@@ -22,9 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Makes the lean form of one message. A row that the columns cannot hold exactly stays as it is.
- */
+/** Encodes one message as a {@link LeanTable}. Rows that do not fit the columns stay plain. */
 public final class LeanWriter {
   private static final Predicate<String> SLOT =
       Pattern.compile("[1-9][0-9]{0,17}").asMatchPredicate();
@@ -47,7 +45,7 @@ public final class LeanWriter {
     this.base = base;
   }
 
-  /** Empty if no member fits, or if the members are not in the order of their ids. */
+  /** Encodes the message. Returns empty if no member fits, or members are not sorted by id. */
   public static Optional<Written> write(Networks message, TableBase base) {
     LeanWriter writer = new LeanWriter(base);
     String last = "";
@@ -82,7 +80,7 @@ public final class LeanWriter {
     }
   }
 
-  /** None unless network and number say all of each address. */
+  /** Returns the IPs as numbers, or an empty list if one is not IPv4 or has a MAC or aliases. */
   private static List<Long> numbers(List<Address> addresses) {
     List<Long> numbers = new ArrayList<>();
     for (Address at : addresses) {

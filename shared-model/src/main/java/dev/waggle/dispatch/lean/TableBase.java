@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the receiver of a table's message knows, so that the lean form can refer to it.
+ * The part of the receiver's table that a {@link LeanTable} can refer to.
  *
- * @param nodes those in its table after the message, in the order of their ids
- * @param members by their ids, the rows that the message replaces; their duties do not matter
+ * @param nodes the nodes of the table after the message, sorted by id
+ * @param members the rows that the message replaces, by id; their duties are ignored
  */
 public record TableBase(List<NodeId> nodes, Map<String, MemberRow> members) {
   public static final TableBase NONE = new TableBase(List.of(), Map.of());

@@ -1,4 +1,4 @@
-/** The lean form of a network table's message. Only a stream has it: nobody stores it. */
+/** The compact ("lean") encoding of network table messages. It is only sent, never stored. */
 @NullMarked
 package dev.waggle.dispatch.lean;
 

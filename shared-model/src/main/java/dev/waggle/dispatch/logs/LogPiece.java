@@ -13,14 +13,14 @@ import java.util.Optional;
  * @param nanos when the line was written, since 1970
  * @param rest how many bytes of the line follow at once, in pieces of the kind {@code MORE}
  * @param details what the log driver adds, in Docker's form {@code k=v,k=v}
- * @param text {@link #TEXT_BYTES} at most, and no fewer if there is a rest
+ * @param text {@link #TEXT_BYTES} at most, and exactly that many if {@code rest} is positive
  */
 public record LogPiece(
     Kind kind, TaskId task, long nanos, int rest, String details, ByteBuffer text) {
   public static final int TEXT_BYTES = 16 << 10;
   public static final int DETAILS_BYTES = 16 << 10;
 
-  /** A longer line goes on as the next one: clients hold each line in memory. */
+  /** Longer lines are split, because clients hold each line in memory. */
   public static final int LINE_BYTES = 16 << 20;
 
   static final int ID_BYTES = 25;
@@ -28,14 +28,13 @@ public record LogPiece(
       2 * Character.BYTES + 1 + ID_BYTES + Long.BYTES + Integer.BYTES;
   private static final TaskId NO_TASK = new TaskId("0".repeat(ID_BYTES));
 
-  /** What a piece is. */
   public enum Kind {
     /** Sent every second. */
     ALIVE(0),
     STDOUT(1),
     STDERR(2),
     MORE(3),
-    /** Nothing more comes of the task; a text says what went wrong. */
+    /** The task's log has ended. The text, if any, is an error message. */
     END(4);
 
     private final byte code;
@@ -84,9 +83,9 @@ public record LogPiece(
   }
 
   /**
-   * Takes the next piece, whose text shares the buffer's bytes; takes nothing if it is not whole.
+   * Reads the next frame, whose text shares the buffer. Consumes nothing if it is incomplete.
    *
-   * @throws IllegalArgumentException if no agent would send these bytes
+   * @throws IllegalArgumentException if the frame is malformed
    */
   public static Optional<LogPiece> take(ByteBuffer from) {
     if (from.remaining() < HEAD_BYTES) {

@@ -4,24 +4,22 @@ import dev.waggle.model.id.TaskId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** A manager asks for the output of one task. A call may carry many of them, at any time. */
+/** A manager's request for one task's logs. A call may carry many requests, at any time. */
 public record LogQuestion(TaskId task, LogSelection selection, Order order) {
-  /**
-   * The first byte of a call about logs in this form. An agent hangs up on what it does not know.
-   */
+  /** The first byte of a log call. An agent closes a call whose first byte it does not know. */
   public static final byte PURPOSE = 1;
 
   public static final int BYTES = LogPiece.ID_BYTES + 3 + 2 * Long.BYTES;
 
   /**
-   * Whether its lines are sorted by time among those of other questions. It is sent as the value of
-   * the flags for stdout and stderr, of which an older agent only checks that they are not zero.
+   * Whether the lines are merged by time with those of other requests. Encoded as the value of the
+   * stdout and stderr flags, which older agents only compare with zero.
    */
   public enum Order {
     ANY,
-    /** Sorted, and another question follows before the first line is sent. */
+    /** Sorted, and another request follows before the first line is sent. */
     SORTED,
-    /** The last of the sorted ones. */
+    /** Sorted, and the last request of its batch. */
     SORTED_LAST
   }
 
@@ -41,9 +39,9 @@ public record LogQuestion(TaskId task, LogSelection selection, Order order) {
   }
 
   /**
-   * Takes {@link #BYTES} bytes.
+   * Reads one request of {@link #BYTES} bytes.
    *
-   * @throws IllegalArgumentException if they name no task
+   * @throws IllegalArgumentException if the task id is malformed
    */
   public static LogQuestion take(ByteBuffer from) {
     TaskId task = LogPiece.task(from);

@@ -1,16 +1,16 @@
 package dev.waggle.dispatch.logs;
 
 /**
- * Which lines of a task a reader wants.
+ * Selects lines of a task's log.
  *
- * @param sinceNanos none that is older, since 1970 by the node's clock
- * @param tail so many of the last that are there, or {@link #ALL}
+ * @param sinceNanos skips older lines; nanoseconds since 1970 by the node's clock
+ * @param tail how many of the last existing lines to return, or {@link #ALL}
  */
 public record LogSelection(
     boolean stdout, boolean stderr, boolean follow, long sinceNanos, long tail) {
   public static final long ALL = -1;
 
-  /** All lines from then on, unless they were not wanted before. */
+  /** Returns a selection without tail, from the later of {@code nanos} and the current start. */
   public LogSelection allSince(long nanos) {
     return new LogSelection(stdout, stderr, follow, Math.max(sinceNanos, nanos), ALL);
   }

@@ -1,4 +1,4 @@
-/** What a manager and an agent say in a call about the output of tasks. */
+/** The protocol by which a manager reads task logs from an agent. */
 @NullMarked
 package dev.waggle.dispatch.logs;
 

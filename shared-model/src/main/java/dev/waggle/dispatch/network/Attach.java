@@ -4,16 +4,16 @@ import dev.waggle.model.id.NetworkId;
 import java.util.Optional;
 
 /**
- * A standalone container that is about to join a network, as the gate tells its agent.
+ * The gate's notice to its agent that a standalone container is about to join a network.
  *
  * @param ip the address that it has or asks for
  */
 public record Attach(String networkId, Optional<String> ip, Step step) {
   /** What the container is about to do. */
   public enum Step {
-    /** It is created or connected, and does not run. */
+    /** The container is created, or connected while it is stopped. */
     CREATE,
-    /** It runs, and is connected. */
+    /** The container is connected while it runs. */
     CONNECT,
     START
   }

@@ -10,16 +10,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What has addresses on overlay networks: a task from when it has a node until it has ended, or a
- * guest, which is a container that a user has attached.
+ * A member of overlay networks: a task, from its assignment to its end, or a standalone container.
  *
- * @param id of the task; of a guest, that of its container
- * @param service empty for a guest; its row may be gone before the task
+ * @param id the task id, or a standalone container's id
+ * @param service empty for a standalone container. The service's row may go before the task's
  * @param addresses in the order of the task's attachments
- * @param names its own, beside those of its service: the container's name first, then its host name
- *     and its short id
- * @param nameservers those of its spec; empty for the host's
- * @param ports those that its service publishes now, each with the target of the task's own spec
+ * @param names the member's own DNS names: container name, host name and short id
+ * @param nameservers from the task's spec; empty to use the host's
+ * @param ports the service's current published ports, with the targets from the task's own spec
  */
 @RecordBuilder
 public record MemberRow(
@@ -41,38 +39,37 @@ public record MemberRow(
     ports = Copies.of(ports);
   }
 
-  /** What traffic it gets. */
+  /** Which traffic a member receives. */
   public enum Duty {
-    /** It can be reached by its address, and is in no balancer yet. */
+    /** Reachable by its address, but not in any load balancer yet. */
     COMING,
-    /** It runs, is healthy and is wanted. */
+    /** Running, healthy and desired, and so in the load balancers. */
     SERVING,
-    /** It is to stop: every node takes it out of balancers and names. */
+    /** About to stop: every node removes the member from load balancers and DNS. */
     LEAVING,
-    /** Every node with a session has done so: it may get its stop signal. Told to its own node. */
+    /** All connected nodes have removed the member, so it may stop. Sent to its own node. */
     DRAINED
   }
 
   /**
-   * Its place on one network.
+   * A member's address on one network.
    *
-   * @param mac of a guest whose MAC address does not follow from its IP address
-   * @param aliases of a guest
+   * @param mac set for a standalone container whose MAC address is not derived from its IP
+   * @param aliases the network aliases of a standalone container
    */
   public record Address(NetworkId network, String ip, Optional<String> mac, List<String> aliases) {
     public Address {
       aliases = Copies.of(aliases);
     }
 
-    /** Of a task. */
     public static Address of(NetworkId network, String ip) {
       return new Address(network, ip, Optional.empty(), List.of());
     }
   }
 
   /**
-   * The row of a lease, which has no container yet or a stopped one. It is a member so that nodes
-   * of every version route to it, and it leaves so that its node learns when all of them do.
+   * Returns the row of an address lease without a running container. As a member, it gets routes on
+   * nodes of every version. It is {@code LEAVING}, so its node learns when all nodes have them.
    */
   public static MemberRow of(NodeId node, Lease lease) {
     return new MemberRow(
@@ -86,17 +83,16 @@ public record MemberRow(
         List.of());
   }
 
-  /** Whether it stands for a lease, and not for a container. */
+  /** Whether this row stands for a lease, and not for a container. */
   public boolean isLease() {
     return id.startsWith(LEASE);
   }
 
-  /** Whether it is the lease that answers this request. */
+  /** Whether this row is the lease that was granted for the request. */
   public boolean answers(String request) {
     return isLease() && id.endsWith(":" + request);
   }
 
-  /** Its address there; empty if it is not on that network. */
   public Optional<String> addressOn(NetworkId network) {
     return addresses.stream().filter(a -> a.network().equals(network)).map(Address::ip).findFirst();
   }

@@ -2,9 +2,5 @@ package dev.waggle.dispatch.network;
 
 import dev.waggle.model.spec.network.PortProtocol;
 
-/**
- * A port that every node answers on.
- *
- * @param target the port in the task
- */
+/** A routing mesh port, published on every node. {@code target} is the port in the task. */
 public record MeshPort(PortProtocol protocol, int published, int target) {}

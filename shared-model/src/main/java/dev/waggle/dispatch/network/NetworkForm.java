@@ -1,6 +1,6 @@
 package dev.waggle.dispatch.network;
 
-/** How a node carries overlay networks. */
+/** How a node implements overlay networks. */
 public enum NetworkForm {
   /** Bridges, VXLAN and nftables: networks span machines. */
   MESH,

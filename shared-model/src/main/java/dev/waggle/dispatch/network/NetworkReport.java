@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node says of networks with each heartbeat. An agent that sends one can read the table.
+ * A node's network status, sent with each heartbeat. An agent that sends it can read the table.
  *
- * @param form empty if it cannot carry networks
- * @param lack why it cannot, and what to type; empty if it can
- * @param address of its data path
- * @param mtu of the link that has this address, in bytes
- * @param used subnets that its host has or routes for other ends than this swarm's networks
- * @param tunnelKey its public WireGuard key; empty if it cannot carry encrypted networks
- * @param guests containers on attachable networks that are no tasks
- * @param troubles what does not work now, each with what to do about it
- * @param applied index of the fence of the newest table that is in effect on its host; 0 for none
- * @param otherAddresses further addresses of its host; the first 16 count
- * @param stopping ids of tasks that it stops of its own accord: they leave the balancers, too
- * @param leases empty while it does not know its containers: its leases then stay as they are
- * @param shared those of {@code used} that an overlay network may overlap all the same
+ * @param form empty if the node cannot run overlay networks
+ * @param lack why it cannot, and the command that fixes it; empty if it can
+ * @param address the node's data path address
+ * @param mtu the MTU of the link with that address, in bytes
+ * @param used subnets that the host has or routes, other than this swarm's networks
+ * @param tunnelKey the public WireGuard key; empty if the node cannot run encrypted networks
+ * @param guests the standalone containers on attachable networks
+ * @param troubles current problems, each with a remedy
+ * @param applied the fence index of the newest table in effect on the host; 0 for none
+ * @param otherAddresses further addresses of the host; only the first 16 are used
+ * @param stopping ids of tasks that the node itself is stopping; they leave the balancers, too
+ * @param leases empty while the node does not know its containers; its leases then stay unchanged
+ * @param shared the subnets of {@code used} that an overlay network may still overlap
  */
 @RecordBuilder
 public record NetworkReport(

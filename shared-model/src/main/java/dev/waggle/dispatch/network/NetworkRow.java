@@ -19,11 +19,11 @@ import java.util.Optional;
  *
  * @param port UDP port of the swarm's data path; encrypted networks use another inside the tunnel
  * @param mtu in bytes, as a container has it
- * @param slices of an attachable network: by node id, the subnet that its engine hands out
- * @param leasing empty unless it is attachable and all managers know leases
+ * @param slices for an attachable network, the subnet that each node's engine allocates from
+ * @param leasing empty unless it is attachable and all managers support leases
  * @param description empty from an older leader
- * @param ipv6Ports of an ingress network: whether published ports answer on IPv6, too
- * @param pools empty if subnet and gateway say all; else the subnet is their {@linkplain
+ * @param ipv6Ports for an ingress network, whether published ports answer on IPv6, too
+ * @param pools empty if subnet and gateway suffice; else the subnet is the pools' {@linkplain
  *     OverlayPools span}
  */
 @RecordBuilder
@@ -50,11 +50,11 @@ public record NetworkRow(
   }
 
   /**
-   * What a network that is short of addresses tells the nodes.
+   * The leader's instructions for a network that is short of addresses.
    *
-   * @param recalled the nodes that must not begin to use their slices, and are to return them
+   * @param recalled the nodes that must return their address slices, and not start to use them
    * @param refused ids of the requests that got no lease
-   * @param wanted the addresses that would serve those: a stopped container does not keep one
+   * @param wanted addresses that could serve those requests; stopped containers must release them
    */
   public record Leasing(List<NodeId> recalled, List<String> refused, List<String> wanted) {
     public Leasing {
@@ -64,17 +64,17 @@ public record NetworkRow(
     }
   }
 
-  /** Of an ingress network: whether it only adds addresses to the first one. */
+  /** Whether this is an extra ingress network, which only adds addresses to the first one. */
   public boolean isExtension() {
     return description.filter(one -> one.labels().containsKey(OverlayLabels.EXTENSION)).isPresent();
   }
 
-  /** Whether the address is one of its subnet. */
+  /** Whether the address is in the network's subnet. */
   public boolean has(String ip) {
     return Subnet.of(subnet).contains(Ipv4.number(ip));
   }
 
-  /** Those of IPv4. What lies between them is outside of the network. */
+  /** The network's IPv4 subnets. Addresses between them are outside the network. */
   public List<String> subnets() {
     return pools
         .map(all -> all.ipv4().stream().map(pool -> pool.subnet().toString()).toList())
@@ -90,7 +90,7 @@ public record NetworkRow(
   }
 
   /**
-   * What only {@code docker network inspect} needs, on a worker.
+   * The details that only {@code docker network inspect} needs, on a worker.
    *
    * @param range its {@code --ip-range}
    */

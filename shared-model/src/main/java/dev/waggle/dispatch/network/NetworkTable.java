@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * All that one node must know of overlay networks: ingress, the attachable networks and those of
- * the tasks on its machine, with all that is on them. Rows of services and members may name further
- * networks, which the node passes over.
+ * One node's view of overlay networks: ingress, the attachable networks and those of the tasks on
+ * its machine, with their services and members. Rows of services and members may name further
+ * networks, which the node ignores.
  *
  * @param localNetworks the attachable networks with a local driver, such as macvlan; a node creates
  *     one for its first standalone container
@@ -38,7 +38,6 @@ public record NetworkTable(
     localNetworks = Copies.of(localNetworks);
   }
 
-  /** With overlay networks only. */
   public NetworkTable(
       List<NodeRow> nodes,
       List<NetworkRow> networks,
@@ -50,7 +49,7 @@ public record NetworkTable(
   /**
    * The table after a change, its rows in the order of their ids.
    *
-   * @param put rows that are new, or take the place of those with their ids
+   * @param put rows that are new, or replace those with the same ids
    * @param removed ids of rows of any kind
    */
   public NetworkTable changed(NetworkTable put, Collection<String> removed) {
@@ -97,7 +96,7 @@ public record NetworkTable(
     return rows;
   }
 
-  /** The first position from {@code low} on whose id is not below the key. */
+  /** Binary search: the first index from {@code low} whose id is at least {@code key}. */
   private static <T> int firstFrom(List<T> sorted, int low, String key, Function<T, String> id) {
     int from = low;
     int to = sorted.size();

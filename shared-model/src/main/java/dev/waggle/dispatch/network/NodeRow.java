@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node that carries networks.
+ * A node that takes part in overlay networks.
  *
- * @param number 1 to 65,534, for the node's life
- * @param address of its data path; nodes with the same address share a machine
+ * @param number 1 to 65,534, fixed while the node exists
+ * @param address the data path address; nodes with the same address share a machine
  * @param ingressAddress empty while there is no ingress network, or no room in it
  * @param tunnelKey its public WireGuard key in base64
- * @param probe host and port where its kernel answers a connect
+ * @param probe host and port where its kernel answers a TCP connect
  * @param reachable false while its machine does not answer the managers
  * @param otherAddresses further addresses of its host
- * @param doubted whether nobody can vouch for its tasks, or it does not follow the table
+ * @param doubted whether the state of its tasks is unknown, or it lags behind the table
  * @param broken networks that do not work on it
  */
 @RecordBuilder
@@ -39,7 +39,6 @@ public record NodeRow(
     broken = Copies.of(broken);
   }
 
-  /** Of a host with one address. */
   public NodeRow(
       NodeId id,
       String hostname,

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A hash of all that a row says, equal on all machines. It walks the components of records, so a
- * new field counts without anybody thinking of it. {@link Object#hashCode} has too few bits, and
- * that of an enum differs from process to process.
+ * A hash of a row's entire content, equal on all machines. It walks record components, so new
+ * fields are included automatically. {@link Object#hashCode} has too few bits, and that of an enum
+ * differs between processes.
  */
 final class RowHash {
   private static final long PRIME = 0x100000001b3L;
@@ -20,7 +20,7 @@ final class RowHash {
         protected List<Method> computeValue(Class<?> type) {
           List<Method> accessors =
               Arrays.stream(type.getRecordComponents()).map(RecordComponent::getAccessor).toList();
-          accessors.forEach(Method::trySetAccessible); // or each call looks up its caller
+          accessors.forEach(Method::trySetAccessible); // skips the access check on each call
           return accessors;
         }
       };

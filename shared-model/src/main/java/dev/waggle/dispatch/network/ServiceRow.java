@@ -11,7 +11,7 @@ import java.util.Optional;
  * A service that is on an overlay network or publishes a port on every node.
  *
  * @param stack its label {@code com.docker.stack.namespace}
- * @param keepsClientAddress false if its tasks are to see the asked node's ingress address
+ * @param keepsClientAddress false if its tasks see the ingress address of the receiving node
  */
 @RecordBuilder
 public record ServiceRow(

@@ -10,9 +10,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The content of a network table in 4 KB, so that a new session carries only what the node lacks.
- * Rows are dealt into buckets by their ids, and each bucket has the sum of its rows' hashes. It
- * depends on no index and no leader: rows that another version would write differently just differ.
+ * A 4 KB digest of a network table, so that a new session carries only what the node lacks. Rows
+ * are hashed into buckets by their ids, and each bucket has the sum of its rows' hashes. It depends
+ * on no index and no leader: rows that another version would write differently just differ.
  *
  * <p>The number of buckets and both hashes are part of the protocol.
  *
@@ -31,7 +31,6 @@ public record TableDigest(Payload sums) {
     return of(sums);
   }
 
-  /** Of the sums of all buckets. */
   public static TableDigest of(long[] sums) {
     ByteBuffer bytes = ByteBuffer.allocate(sums.length * Long.BYTES);
     bytes.asLongBuffer().put(sums);
@@ -44,7 +43,7 @@ public record TableDigest(Payload sums) {
     return (hash ^ hash >>> 16) & (BUCKETS - 1);
   }
 
-  /** What a row of any kind adds to its bucket. */
+  /** The value that a row of any kind adds to its bucket's sum. */
   public static long hash(Object row) {
     return RowHash.of(row);
   }
@@ -62,7 +61,6 @@ public record TableDigest(Payload sums) {
         .toList();
   }
 
-  /** Whether it has a sum for each bucket. */
   public boolean isWellFormed() {
     return sums.size() == BUCKETS * Long.BYTES;
   }

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an agent is to do with a cluster volume. It tries until the order is withdrawn.
+ * An order to an agent about a cluster volume. The agent retries until it is withdrawn.
  *
  * @param ticket names the order in its outcome
  * @param storageNode the plugin's id of the node that the order is about, if any
  * @param holder the only task that may use the volume, or write to it
- * @param failure what the leader knows to be in the way
+ * @param failure the last failure that the leader knows of
  */
 public record VolumeOrder(
     String ticket,
@@ -23,26 +23,26 @@ public record VolumeOrder(
     Map<String, String> publishContext,
     Optional<TaskId> holder,
     Optional<String> failure) {
-  /** An agent begins a controller call only so long after it has heard its leader. */
+  /** An agent starts a controller call only within this time after its last leader contact. */
   public static final Duration LEASE = Duration.ofSeconds(10);
 
   /** The deadline of a controller call. */
   public static final Duration CONTROLLER_CALL = Duration.ofSeconds(30);
 
-  /** What a plugin offers, as engines and node descriptions name it. */
+  /** A plugin capability, as engines and node descriptions name it. */
   public static final String CONTROLLER = "csicontroller";
 
   public static final String NODE = "csinode";
 
-  /** In the order of a volume's life. */
+  /** The actions, in the order of a volume's lifecycle. */
   public enum Action {
     CREATE,
     ATTACH,
-    /** Leave it as it is: it is being attached. */
+    /** Do nothing: the volume is being attached. */
     AWAIT,
-    /** For each task that needs it. The task's status tells the outcome. */
+    /** Mount the volume for each task that needs it. The task's status reports the outcome. */
     MOUNT,
-    /** Say when the holder's container has stopped. */
+    /** Report when the holder's container has stopped. */
     CONFIRM,
     UNMOUNT,
     DETACH,
@@ -54,9 +54,9 @@ public record VolumeOrder(
   }
 
   /**
-   * What the call needs of the volume.
+   * The volume's data that the CSI call needs.
    *
-   * @param secrets their names by the plugin's keys
+   * @param secrets maps the plugin's keys to secret names
    */
   public record Subject(
       VolumeId id,
@@ -67,7 +67,7 @@ public record VolumeOrder(
       Map<String, String> secrets,
       String storageId,
       Map<String, String> context) {
-    /** Only what it takes to unmount it. Mount flags and contexts may hold passwords. */
+    /** Returns only the data for unmounting. Mount flags and contexts may hold passwords. */
     public Subject bare() {
       return new Subject(
           id, name, plugin, Optional.empty(), Map.of(), Map.of(), storageId, Map.of());

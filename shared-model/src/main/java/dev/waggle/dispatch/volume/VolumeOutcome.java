@@ -6,14 +6,14 @@ import dev.waggle.model.object.volume.VolumeDetails;
 import java.util.Map;
 import java.util.Optional;
 
-/** How the last try of a {@link VolumeOrder} has ended. */
+/** The result of the last attempt at a {@link VolumeOrder}. */
 public record VolumeOutcome(
     VolumeId volume,
     String ticket,
     Optional<String> failure,
     Optional<VolumeDetails> created,
     Map<String, String> publishContext) {
-  /** In one heartbeat. */
+  /** The limit on outcomes in one heartbeat. */
   public static final int MOST = 16;
 
   public static VolumeOutcome done(VolumeOrder order) {
@@ -35,12 +35,12 @@ public record VolumeOutcome(
     return Printable.line(Printable.cut(failure, 500));
   }
 
-  /** Whether it answers the order, and says what the leader does not know. */
+  /** Whether this outcome belongs to the order and is new to the leader. */
   public boolean isNewsFor(VolumeOrder order) {
     return ticket.equals(order.ticket())
         && switch (order.action()) {
           case AWAIT, MOUNT -> false;
-          // It must not take turns with the failure of an attach.
+          // A failed confirm and a failed attach must not keep overwriting each other.
           case CONFIRM -> failure.isEmpty() || order.failure().isEmpty();
           default ->
               failure.isEmpty() || !failure.map(VolumeOutcome::brief).equals(order.failure());

@@ -1,4 +1,4 @@
-/** What the leader and the agents say about cluster volumes. */
+/** The messages between leader and agents about cluster volumes. */
 @NullMarked
 package dev.waggle.dispatch.volume;
 

@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
  * does (1.9 is below 1.24; {@code v2} counts as 2).
  */
 public record ApiVersion(String text) implements Comparable<ApiVersion> {
-  /** The newest that is served. */
+  /** The newest supported version. */
   public static final ApiVersion HIGHEST = new ApiVersion("1.56");
 
-  /** The oldest that is served: the first with swarm mode. */
+  /** The oldest supported version: the first with swarm mode. */
   public static final ApiVersion LOWEST = new ApiVersion("1.24");
 
   private static final Pattern FORM = Pattern.compile("\\d{1,4}\\.\\d{1,4}");
   private static final Pattern PREFIX = Pattern.compile("/v([0-9.]+)(/.*)");
 
-  /** A path with a version in front, taken apart. */
+  /** A request path, split into its version prefix and the rest. */
   public record Versioned(ApiVersion version, String path) {}
 
-  /** The version that an engine says it speaks; empty for what is in no such form. */
+  /** Parses a version such as {@code 1.41}. Returns empty if it is malformed. */
   public static Optional<ApiVersion> parse(String text) {
     return FORM.matcher(text).matches() ? Optional.of(new ApiVersion(text)) : Optional.empty();
   }
@@ -58,7 +58,6 @@ public record ApiVersion(String text) implements Comparable<ApiVersion> {
     return compareTo(new ApiVersion(other)) < 0;
   }
 
-  /** The number behind the first dot: 41 of 1.41. */
   public int minor() {
     return (int) part(text.split("\\.", -1), 1);
   }

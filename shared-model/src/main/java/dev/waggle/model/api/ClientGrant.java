@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * What a client needs beside its key. Nothing of it is secret.
+ * The answer to a {@link ClientRequest}. It contains no secret.
  *
  * @param certificate PEM text
- * @param trustRoot PEM text, by which the client knows managers
- * @param managers host and cluster port of each, by node id
+ * @param trustRoot the root CA with which the client verifies managers, as PEM text
+ * @param managers host and cluster port of each manager, by node id
  */
 public record ClientGrant(
     String certificate, String trustRoot, Instant expiresAt, Map<String, String> managers) {

@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * Asks for a client's certificate.
  *
- * @param publicKey ECDSA P-256, as base64 of its X.509 form; the other half stays with the asker
+ * @param publicKey ECDSA P-256, as base64 of its X.509 form; the client keeps the private key
  * @param lifetime 90 days if absent
- * @param hosts names and addresses of managers that these cannot know: of a balancer, of a NAT
+ * @param hosts extra names and addresses of the managers, such as a load balancer's or a NAT's
  * @param certificateRequest PKCS #10 for that key, as PEM text; only an external CA needs it
  */
 public record ClientRequest(

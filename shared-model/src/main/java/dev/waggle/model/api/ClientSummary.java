@@ -8,12 +8,12 @@ import java.util.Locale;
 /** A client as it is listed. */
 public record ClientSummary(
     String name, State state, Instant createdAt, Instant expiresAt, List<String> hosts) {
-  /** Whether its certificate counts, or why not. */
+  /** The state of the client's certificate. */
   public enum State {
     VALID,
     EXPIRED,
     REVOKED,
-    /** The swarm has another root now than the one that the client trusts. */
+    /** The swarm's root CA was rotated, and the client trusts the old one. */
     SUPERSEDED;
 
     public String apiName() {

@@ -1,6 +1,6 @@
 package dev.waggle.model.api;
 
-/** What a node says it is when it is asked as an engine. */
+/** The Docker version that a node reports to API clients. */
 public final class EngineVersion {
   /** Looks like a Docker version, since tools parse it. */
   public static final String TEXT = "28.5.0+waggle";

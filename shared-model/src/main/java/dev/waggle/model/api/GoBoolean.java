@@ -10,7 +10,7 @@ public final class GoBoolean {
 
   private GoBoolean() {}
 
-  /** Everything is true but a few words. */
+  /** True unless the text is empty, "0", "no", "false" or "none". */
   public static boolean loose(String text) {
     return !OFF.contains(text.trim().toLowerCase(Locale.ROOT));
   }

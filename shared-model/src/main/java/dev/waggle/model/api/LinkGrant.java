@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param link the address of this manager's console, with the code after {@code #}
  * @param openBy when the link expires unless it is opened
  * @param expiresAt when the session expires
- * @param local whether only this manager knows it, and only until it stops
+ * @param local whether only this manager knows the link, which then ends when it stops
  * @param hostname of this manager
  * @param warning why it is local, and what to do about that
  * @param fingerprint SHA-256 of the listener's certificate; absent without TLS

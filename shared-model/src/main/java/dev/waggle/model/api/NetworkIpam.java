@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Addresses of a network as the network calls write them. */
+/** A network's IPAM settings, as the {@code /networks} endpoints represent them. */
 public record NetworkIpam(
     Optional<String> driver,
     Optional<Map<String, String>> options,
@@ -18,7 +18,6 @@ public record NetworkIpam(
     config = config.map(Copies::of);
   }
 
-  /** Of an overlay network. */
   public OverlayPools pools() {
     return new OverlayPools(
         config.orElse(List.of()).stream().map(NetworkIpamConfig::stored).toList());

@@ -6,7 +6,7 @@ import dev.waggle.model.spec.network.IpamConfig;
 import java.util.Map;
 import java.util.Optional;
 
-/** One pool of addresses as the network calls write it. */
+/** One address pool, as the {@code /networks} endpoints represent it. */
 public record NetworkIpamConfig(
     Optional<String> subnet,
     Optional<String> ipRange,
@@ -22,7 +22,7 @@ public record NetworkIpamConfig(
         pool.subnet(), pool.range(), pool.gateway(), pool.auxiliaryAddresses(), Extra.NONE);
   }
 
-  /** As a spec has it, without empty values. */
+  /** Converts to the spec's representation, dropping empty values. */
   public IpamConfig stored() {
     return new IpamConfig(
         subnet,

@@ -12,8 +12,8 @@ import java.util.TreeMap;
  */
 public record NetworkService(Optional<String> vip, List<String> ports, List<Member> tasks) {
   /**
-   * A task or a standalone container. Only its own engine knows the id of its endpoint, so its own
-   * id takes that place.
+   * A task or a standalone container. Its id stands in for the endpoint id, which only its own
+   * engine knows.
    */
   public record Member(String name, String id, String ip, String host) {
     private Map<String, Object> json() {
@@ -37,7 +37,7 @@ public record NetworkService(Optional<String> vip, List<String> ports, List<Memb
     return "Target: " + target + ", Publish: " + published;
   }
 
-  /** In Docker's form, which has Go's text for a missing address. */
+  /** Returns Docker's JSON, which shows a missing VIP as {@code <nil>}. */
   public Map<String, Object> json() {
     return new TreeMap<>(
         Map.of(

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * Body of {@code POST /waggle/v1/local/restore}. The addresses are those of {@code swarm init}.
  *
- * @param passphrase or the unlock key
- * @param force go on although the swarm may run, as long as no manager itself says so
+ * @param passphrase the backup's passphrase, or the unlock key
+ * @param force restore even if the swarm may still run, unless a manager confirms that it does
  * @param externalCa the URL that signs this manager's certificate, in place of the backup's
  */
 public record RestoreRequest(

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A volume as the API shows it.
  *
- * @param clusterVolume empty for a host's own
+ * @param clusterVolume empty for a local volume
  */
 public record VolumeInspect(
     Optional<Volume> clusterVolume,
@@ -19,6 +19,6 @@ public record VolumeInspect(
     Optional<Map<String, String>> options,
     String scope,
     Optional<VolumeStatus> status) {
-  /** What holds a cluster volume up. Docker only logs that. */
+  /** The error that blocks a cluster volume. Docker only logs it. */
   public record VolumeStatus(String error) {}
 }

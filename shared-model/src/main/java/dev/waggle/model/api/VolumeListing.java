@@ -8,17 +8,17 @@ import java.util.Optional;
 /**
  * The local volumes and pinned paths of all nodes.
  *
- * @param rows by name and node
- * @param moreRows left out; those with advice, a pin or a service are the last to go
- * @param unusedAnonymous volumes with a name of the engine's choice and no user, which get no row
- * @param silent each node without an answer, and why: {@code host2 is Down}
+ * @param rows sorted by name and node
+ * @param moreRows the number of omitted rows; rows with advice, a pin or a service go last
+ * @param unusedAnonymous the number of unused anonymous volumes, which get no row
+ * @param silent each node that did not answer, and why: {@code host2 is Down}
  */
 public record VolumeListing(
     List<Copy> rows, int moreRows, int unusedAnonymous, List<String> silent) {
   public static final int MAX_ROWS = 1_000;
   public static final int MAX_NAMES = 20;
 
-  /** What the node says of it. */
+  /** The state of a volume or path on its node. */
   public enum Presence {
     PRESENT,
     EMPTY,
@@ -35,13 +35,13 @@ public record VolumeListing(
   }
 
   /**
-   * A volume or path in one place.
+   * One copy of a volume or path.
    *
-   * @param nodes the pin's, or else all that share this storage
-   * @param copies in how many places this name was seen
-   * @param containers those that are no task of this swarm
-   * @param advice only if somebody should act
-   * @param command belongs to the advice
+   * @param nodes the node that it is pinned to, or else all nodes that share this storage
+   * @param copies how many copies with this name were found
+   * @param containers the containers that use it and are not tasks of this swarm
+   * @param advice present only if the operator should act
+   * @param command the command that carries out the advice
    */
   public record Copy(
       String name,
@@ -54,7 +54,7 @@ public record VolumeListing(
       Optional<String> advice,
       Optional<String> command) {}
 
-  /** The beginning of a sorted list. */
+  /** The first names of a sorted list, and the list's size. */
   public record FirstNames(int total, List<String> names) {
     public static FirstNames of(Collection<String> all) {
       return new FirstNames(all.size(), all.stream().sorted().limit(MAX_NAMES).toList());

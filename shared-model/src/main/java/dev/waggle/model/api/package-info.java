@@ -1,3 +1,3 @@
-/** What only the Docker Engine API says: requests and answers that are no stored object. */
+/** The API's requests and responses that are not stored objects. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.model.api;

@@ -20,7 +20,7 @@ final class AddressRange {
     this.prefixLength = prefixLength;
   }
 
-  /** A value that is no address satisfies nobody, whatever the operator; so does no address. */
+  /** False for either operator if the constraint's value or the node's address is invalid. */
   static boolean accepts(Constraint constraint, String address) {
     Optional<AddressRange> range = parse(constraint.value());
     Optional<byte[]> actual = literal(address);

@@ -5,7 +5,7 @@ package dev.waggle.model.constraint;
  */
 public record Constraint(String key, Operator operator, String value) {
 
-  /** How the node's text is compared with the value: whole, without regard to case. */
+  /** Compares the node's whole attribute with the value, ignoring case. */
   public enum Operator {
     EQUAL("=="),
     NOT_EQUAL("!=");
@@ -21,7 +21,7 @@ public record Constraint(String key, Operator operator, String value) {
     }
   }
 
-  /** Whether a node with this text satisfies the constraint; missing is the empty text. */
+  /** Whether an attribute's value satisfies the constraint. A missing attribute is "". */
   boolean accepts(String actual) {
     return actual.equalsIgnoreCase(value) == (operator == Operator.EQUAL);
   }

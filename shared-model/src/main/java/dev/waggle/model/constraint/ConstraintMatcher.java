@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether a node satisfies constraints. Keys are compared without regard to case, the part of a
- * label key behind its prefix with it; a key that is not known is satisfied by no node.
+ * Checks whether a node satisfies constraints. Keys are case-insensitive, except for a label's name
+ * after its prefix. No node satisfies a constraint with an unknown key.
  */
 public final class ConstraintMatcher {
   private static final String NODE_LABELS = "node.labels.";
@@ -16,7 +16,6 @@ public final class ConstraintMatcher {
 
   private ConstraintMatcher() {}
 
-  /** Whether the node satisfies all of them. */
   public static boolean matches(Node node, List<Constraint> constraints) {
     return constraints.stream().allMatch(constraint -> matches(node, constraint));
   }
@@ -31,7 +30,7 @@ public final class ConstraintMatcher {
     return constraint.key().equalsIgnoreCase("node.ip");
   }
 
-  /** What of the node the constraint is compared with, empty text if missing; empty if nothing. */
+  /** Returns the node attribute that the key names: "" if unset, empty for an unknown key. */
   public static Optional<String> actual(Node node, Constraint constraint) {
     String key = constraint.key().toLowerCase(Locale.ROOT);
     return switch (key) {

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads {@code <key> <op> <value>}. The characters allowed in a value look like patterns but are
- * compared literally, as in the reference system; so are its error texts.
+ * compared literally, as in Docker. The error messages are Docker's, too.
  */
 public final class ConstraintParser {
   private static final Pattern KEY =
@@ -18,7 +18,7 @@ public final class ConstraintParser {
 
   private ConstraintParser() {}
 
-  /** Why the expression is no constraint; empty if it is one. */
+  /** Returns the syntax error of the expression, or empty if it is valid. */
   public static Optional<String> fault(String expression) {
     Optional<Constraint> split = split(expression);
     if (split.isEmpty()) {
@@ -35,7 +35,7 @@ public final class ConstraintParser {
   }
 
   /**
-   * The constraint that the expression says.
+   * Parses a constraint.
    *
    * @throws IllegalArgumentException with the text of {@link #fault} if there is one
    */

@@ -1,6 +1,6 @@
 package dev.waggle.model.id;
 
-/** Identity of a session of the console. It is no secret. */
+/** Identity of a console session. It is not a secret. */
 public record ConsoleSessionId(String value) implements Comparable<ConsoleSessionId> {
   public ConsoleSessionId {
     Ids.requireWellFormed(value);

@@ -1,19 +1,16 @@
 package dev.waggle.model.id;
 
-/** The form of every identity: 25 characters of {@code [0-9a-z]}. */
+/** Validates ids, which are 25 characters of {@code [0-9a-z]}. */
 public final class Ids {
-  /** Number of characters of an identity. */
   public static final int LENGTH = 25;
 
   private Ids() {}
 
-  /** Whether {@code text} has the form of an identity. */
   public static boolean isWellFormed(String text) {
     if (text.length() != LENGTH) {
       return false;
     }
-    // Every look-up by an id from outside comes here: a loop, since a stream costs ten times as
-    // much.
+    // Hot path of every lookup by id: a stream would cost ten times as much as this loop.
     for (int i = 0; i < LENGTH; i++) {
       if (!isDigit(text.charAt(i))) {
         return false;
@@ -25,7 +22,7 @@ public final class Ids {
   /**
    * Returns {@code text} itself.
    *
-   * @throws IllegalArgumentException if it has not the form of an identity
+   * @throws IllegalArgumentException if it is not a well-formed id
    */
   public static String requireWellFormed(String text) {
     if (!isWellFormed(text)) {

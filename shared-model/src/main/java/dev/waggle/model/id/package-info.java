@@ -1,3 +1,3 @@
-/** A type for each identity, so that no id can take the place of another. */
+/** One type for each kind of id, so that ids cannot be mixed up. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.model.id;

@@ -1,7 +1,7 @@
 package dev.waggle.model.meta;
 
-/** An object of which clients must not see everything that is stored. */
+/** A stored object with fields that API responses must not show. */
 public interface AnswerForm<T> {
-  /** This object without what no answer may carry. */
+  /** Returns a copy without the fields that clients must not see. */
   T answered();
 }

@@ -3,8 +3,8 @@ package dev.waggle.model.meta;
 import java.util.Arrays;
 
 /**
- * What older versions would drop or misread, each with the format of the state that brought it. A
- * new row gets the format after the newest released one. A released row never changes.
+ * Features that older versions would drop or misread, each with the state format that introduced
+ * it. A new constant gets the format after the newest released one. Released ones never change.
  */
 public enum Feature {
   // 0.1
@@ -40,7 +40,7 @@ public enum Feature {
     this.subject = subject;
   }
 
-  /** Only for the rows from before nodes reported a format. */
+  /** Only for features that predate format numbers. */
   Feature(String subject) {
     this(NO_FORMAT, subject);
   }
@@ -57,7 +57,7 @@ public enum Feature {
     return format;
   }
 
-  /** What a refusal calls it: "... needs a version that supports it". */
+  /** The feature's name in the error "... needs a version that supports it". */
   public String subject() {
     return subject;
   }

@@ -2,5 +2,5 @@ package dev.waggle.model.meta;
 
 import java.time.Instant;
 
-/** What every stored object carries beside its identity. The times are the leader's, for show. */
+/** The metadata of every stored object. The times are the leader's, and only for display. */
 public record Meta(Version version, Instant createdAt, Instant updatedAt) {}

@@ -2,7 +2,7 @@ package dev.waggle.model.meta;
 
 import java.util.regex.Pattern;
 
-/** Texts that cannot control a terminal, start a line of their own or reorder their neighbours. */
+/** Sanitizes text, so that it cannot control a terminal, break a line or reorder other text. */
 public final class Printable {
   /** C0, DEL, C1, the bidirectional controls, and the separators of lines and paragraphs. */
   public static final Pattern CONTROL =
@@ -28,7 +28,7 @@ public final class Printable {
     return text;
   }
 
-  /** The text, or its start, in at most so many chars. A surrogate pair is never split. */
+  /** Truncates the text to at most {@code longest} chars, never splitting a surrogate pair. */
   public static String cut(String text, int longest) {
     if (text.length() <= longest) {
       return text;

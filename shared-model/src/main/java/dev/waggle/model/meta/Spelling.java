@@ -6,13 +6,13 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** What a mistyped name may mean. */
+/** Suggests corrections for mistyped names. */
 public final class Spelling {
   private static final int LONGEST = 40;
 
   private Spelling() {}
 
-  /** The first of the nearest, whatever the case. There must be a known name. */
+  /** Returns the closest known name, ignoring case. {@code known} must not be empty. */
   public static String nearest(String typed, Collection<String> known) {
     String start = Printable.cut(typed, LONGEST).toLowerCase(Locale.ROOT);
     return Collections.min(known, Comparator.comparingInt(name -> edits(start, name)));

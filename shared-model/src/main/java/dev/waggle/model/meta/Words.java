@@ -69,7 +69,7 @@ public final class Words {
     return part + " of " + count(whole, noun) + " " + (part == 1 || whole == 1 ? one : many);
   }
 
-  /** "a, b and c"; of more, the first two and how many others. */
+  /** "a, b and c", or for longer lists "a, b and 5 others". */
   public static String names(List<String> names) {
     if (names.size() == 1) {
       return names.get(0);
@@ -80,7 +80,7 @@ public final class Words {
         + (names.size() <= MOST_NAMES ? names.get(first) : (names.size() - first) + " others");
   }
 
-  /** In the one unit that an estimate deserves. */
+  /** Rounds a duration to a single unit: "45 s", "12 min", "3 days". */
   public static String roughly(Duration time) {
     if (time.toSeconds() < EXACT_SECONDS) {
       return time.toSeconds() + " s";
@@ -108,13 +108,13 @@ public final class Words {
     return plain(number, number < 100 ? 10 : 1, rounding);
   }
 
-  /** In steps of one {@code parts}th, without zeros at the end. */
+  /** Rounds to a multiple of {@code 1/parts}, and drops trailing zeros. */
   private static String plain(double number, int parts, DoubleUnaryOperator rounding) {
     return String.format(Locale.ROOT, "%.3f", rounding.applyAsDouble(number * parts) / parts)
         .replaceFirst("\\.?0*$", "");
   }
 
-  /** Who made a change, with the one user whose name is the same on every machine. */
+  /** Formats the author of a change. Only uid 0 gets a name: it is root on every machine. */
   public static String actor(String by) {
     return by.equals("uid 0") || by.startsWith("uid 0 ")
         ? "root" + by.substring("uid 0".length())

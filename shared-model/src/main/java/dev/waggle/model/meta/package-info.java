@@ -1,5 +1,3 @@
-/**
- * What every stored object carries, fields that this version does not know, and text for people.
- */
+/** Metadata of stored objects, unknown fields, features, and text helpers for messages. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.model.meta;

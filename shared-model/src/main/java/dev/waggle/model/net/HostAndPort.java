@@ -8,7 +8,7 @@ import java.util.Optional;
  * @param host without the brackets of an IPv6 address
  */
 public record HostAndPort(String host, String port) {
-  /** Docker's port of the swarm. */
+  /** Docker's default swarm port. */
   public static final String DEFAULT_PORT = "2377";
 
   /** {@code host:port} or {@code [host]:port}; empty for any other form. */
@@ -34,7 +34,7 @@ public record HostAndPort(String host, String port) {
         .orElseGet(() -> new HostAndPort(text.replaceAll("^\\[|\\]$", ""), DEFAULT_PORT));
   }
 
-  /** Whether the host can be a name or an address, and the port is one. */
+  /** Whether the host looks like a name or an address, and the port is a valid number. */
   public boolean isWellFormed() {
     return host.matches("[\\w.:%-]{1,253}")
         && port.matches("\\d{1,5}")

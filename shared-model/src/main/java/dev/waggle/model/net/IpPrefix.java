@@ -4,14 +4,14 @@ import java.math.BigInteger;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Addresses that begin alike, such as {@code 10.0.1.0/24}; never looks a name up. */
+/** An IPv4 or IPv6 prefix, such as {@code 10.0.1.0/24}. Parsing does no DNS lookup. */
 public record IpPrefix(String text, BigInteger bits, int width, int length) {
   private static final int V4 = 32;
   private static final int V6 = 128;
 
   private static final Pattern DECIMAL = Pattern.compile("0|[1-9][0-9]{0,2}");
 
-  /** From CIDR form; the address may have bits beyond the prefix. */
+  /** Parses CIDR notation. The address may have host bits set. */
   public static Optional<IpPrefix> parse(String text) {
     int slash = text.indexOf('/');
     if (slash < 0 || !DECIMAL.matcher(text.substring(slash + 1)).matches()) {
@@ -23,7 +23,7 @@ public record IpPrefix(String text, BigInteger bits, int width, int length) {
         .map(a -> new IpPrefix(text, a.bits, a.width, length));
   }
 
-  /** A single address. */
+  /** Parses a single address as a prefix of full length. */
   public static Optional<IpPrefix> parseAddress(String text) {
     return Ipv6.is(text) ? parseV6(text) : parseV4(text);
   }
@@ -56,7 +56,7 @@ public record IpPrefix(String text, BigInteger bits, int width, int length) {
     return contains(other) || other.contains(this);
   }
 
-  /** False for a text that is no address. */
+  /** Whether the prefix contains the address. False if the address is malformed. */
   public boolean has(String address) {
     return parseAddress(address).filter(this::contains).isPresent();
   }

@@ -2,12 +2,12 @@ package dev.waggle.model.net;
 
 import java.util.Optional;
 
-/** The two families of addresses, named as messages name them. */
+/** An IP address family. */
 public enum IpVersion {
   V4,
   V6;
 
-  /** Of an address with or without a port; empty for a name. */
+  /** Returns the family of an address with an optional port, or empty for a host name. */
   public static Optional<IpVersion> of(String address) {
     String host = HostAndPort.parseWithDefault(address).host();
     return Ipv4.parse(host).isPresent() ? Optional.of(V4) : Ipv6.parse(host).map(any -> V6);

@@ -10,7 +10,7 @@ public final class Ipv4 {
 
   private Ipv4() {}
 
-  /** Empty for any other text than four numbers of 0 to 255. */
+  /** Parses dotted decimal notation. Returns empty for any other text. */
   public static OptionalLong parse(String text) {
     long number = 0;
     int dots = 0;
@@ -51,13 +51,13 @@ public final class Ipv4 {
         + (number & 255);
   }
 
-  /** {@code 10.0.1.5} of {@code 10.0.1.5/24}; an address without a length stays as it is. */
+  /** Strips the prefix length, if any: {@code 10.0.1.5/24} becomes {@code 10.0.1.5}. */
   public static String withoutLength(String cidr) {
     int slash = cidr.indexOf('/');
     return slash < 0 ? cidr : cidr.substring(0, slash);
   }
 
-  /** The MAC address that goes with an address on an overlay, so that no node has to learn it. */
+  /** Derives an overlay MAC address from the IP address, so that no node has to learn it. */
   public static String mac(String address) {
     return "02:42:" + MAC.formatHex(ByteBuffer.allocate(4).putInt((int) number(address)).array());
   }

@@ -14,7 +14,7 @@ public final class Ipv6 {
 
   private Ipv6() {}
 
-  /** Empty for any other text than hexadecimal groups: no brackets, no zone, no dotted end. */
+  /** Parses hexadecimal groups. Returns empty for brackets, a zone or an embedded IPv4 part. */
   public static Optional<BigInteger> parse(String text) {
     int gap = text.indexOf("::");
     List<String> groups = new ArrayList<>(groups(gap < 0 ? text : text.substring(0, gap)));
@@ -37,7 +37,7 @@ public final class Ipv6 {
     return text.isEmpty() ? List.of() : List.of(text.split(":", -1));
   }
 
-  /** As Docker and Linux write it (RFC 5952). */
+  /** Formats an address as Docker and Linux do (RFC 5952). */
   public static String text(BigInteger number) {
     List<String> groups = new ArrayList<>();
     int longest = 0;
@@ -59,17 +59,17 @@ public final class Ipv6 {
             + String.join(":", groups.subList(end, GROUPS));
   }
 
-  /** The one spelling of an IPv6 address, so that texts can be compared. Other text stays. */
+  /** Normalizes an IPv6 address for comparison. Returns any other text unchanged. */
   public static String canonical(String host) {
     return host.indexOf(':') < 0 ? host : parse(host).map(Ipv6::text).orElse(host);
   }
 
-  /** Which family a valid address or subnet has. */
+  /** Whether a valid address or subnet is IPv6. */
   public static boolean is(String text) {
     return text.indexOf(':') >= 0;
   }
 
-  /** Whether it is neither loopback, link-local nor multicast, and stands for no IPv4 address. */
+  /** Whether the address is not loopback, link-local, multicast or IPv4-mapped. */
   public static boolean isRoutable(BigInteger address) {
     int first = address.shiftRight(112).intValue();
     return first != 0 && first < 0xff00 && (first & 0xffc0) != 0xfe80;

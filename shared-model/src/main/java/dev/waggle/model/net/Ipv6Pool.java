@@ -4,42 +4,41 @@ import java.math.BigInteger;
 import java.util.Optional;
 
 /**
- * The IPv6 side of an overlay network. Nothing is allocated there: who has the n-th IPv4 address of
- * the span has the n-th IPv6 address of the range.
+ * The IPv6 pool of an overlay network. IPv6 addresses are derived, not allocated: the n-th IPv4
+ * address of the span maps to the n-th IPv6 address of the range.
  */
 public record Ipv6Pool(
     IpPrefix prefix, IpPrefix range, Optional<String> chosenGateway, Subnet span) {
   private static final int MORE_BITS = 128 - 32;
 
-  /** The least MTU that IPv6 allows. */
+  /** The smallest MTU that IPv6 allows. */
   public static final int LEAST_MTU = 1_280;
 
-  /** Whether that IPv4 address has an IPv6 one here. */
+  /** Whether the IPv4 address maps to an address of this pool. */
   public boolean pairs(String ipv4) {
     return span.contains(Ipv4.number(ipv4));
   }
 
-  /** In CIDR form. */
   public String subnet() {
     return prefix.text();
   }
 
-  /** Of a network that is allocated. */
+  /** Returns the gateway. The network must be allocated. */
   public String gateway() {
     return chosenGateway.orElseThrow();
   }
 
-  /** The address that goes with one of IPv4. */
+  /** Maps an IPv4 address to its IPv6 address. */
   public String address(String ipv4) {
     return Ipv6.text(range.first().add(BigInteger.valueOf(Ipv4.number(ipv4) - span.first())));
   }
 
-  /** The same for a part of the span. */
+  /** Maps an IPv4 subnet of the span to its IPv6 prefix. */
   public String addresses(Subnet part) {
     return address(Ipv4.text(part.first())) + "/" + (part.length() + MORE_BITS);
   }
 
-  /** The way back; empty if the text goes with no IPv4 address. */
+  /** Maps an IPv6 address back to its IPv4 address, if it has one. */
   public Optional<String> ipv4(String address) {
     return Ipv6.parse(address)
         .map(number -> number.subtract(range.first()))
@@ -48,7 +47,7 @@ public record Ipv6Pool(
         .map(offset -> Ipv4.text(span.first() + offset.longValue()));
   }
 
-  /** Why not every IPv4 address has its own. */
+  /** Returns an error if the range is too small to map every IPv4 address. */
   public Optional<String> lack() {
     int longest = span.length() + MORE_BITS;
     return range.length() <= longest

@@ -17,10 +17,10 @@ public record LeaseClaims(
     List<Kept> kept, List<Request> requests, List<NetworkId> returned, long serial) {
   public static final LeaseClaims NONE = new LeaseClaims(List.of(), List.of(), List.of());
 
-  /** The most addresses of one node, on all networks together. */
+  /** The limit on one node's leased addresses, on all networks together. */
   public static final int MOST = 2_000;
 
-  /** The most requests of one node at a time. */
+  /** The limit on one node's pending requests. */
   public static final int MOST_REQUESTS = 64;
 
   public LeaseClaims {
@@ -29,7 +29,6 @@ public record LeaseClaims(
     returned = List.copyOf(returned);
   }
 
-  /** Without a serial. */
   public LeaseClaims(List<Kept> kept, List<Request> requests, List<NetworkId> returned) {
     this(kept, requests, returned, 0);
   }

@@ -1,29 +1,29 @@
 package dev.waggle.model.net;
 
-/** Labels and options by which managers, agents and users speak of overlay networks. */
+/** The labels by which managers and agents identify overlay networks. */
 public final class OverlayLabels {
   /** The driver of networks that span nodes. */
   public static final String DRIVER = "overlay";
 
-  /** On an engine's network that stands for one of the swarm: the id of that one. */
+  /** On an engine network that implements a swarm network: the swarm network's id. */
   public static final String NETWORK = "dev.waggle.network";
 
   /** On such a network: the id of the swarm. */
   public static final String SWARM = "dev.waggle.swarm";
 
-  /** On such a network: its name in the swarm, which may be taken on the engine. */
+  /** On such a network: its name in the swarm, which may differ from its name on the engine. */
   public static final String NAME = "dev.waggle.network.name";
 
   /** On such a network: {@code mesh} or {@code local}. */
   public static final String FORM = "dev.waggle.network.form";
 
-  /** On such a network, as {@code true}: containers that are no tasks may join it. */
+  /** On such a network, as {@code true}: standalone containers may join it. */
   public static final String ATTACHABLE = "dev.waggle.network.attachable";
 
   /** On such a network, as {@code true}: it carries the published ports. */
   public static final String INGRESS = "dev.waggle.network.ingress";
 
-  /** On an ingress network of the swarm: it only adds addresses to the first one. */
+  /** Marks an extra ingress network of the swarm, which only adds addresses to the first one. */
   public static final String EXTENSION = "dev.waggle.ingress.extension";
 
   private OverlayLabels() {}

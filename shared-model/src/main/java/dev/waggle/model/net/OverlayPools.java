@@ -15,28 +15,24 @@ import java.util.stream.Stream;
  * <em>span</em>: the smallest subnet that holds them all.
  */
 public record OverlayPools(List<IpamConfig> configs) {
-  /** The prefix length of the widest span of several subnets: no other network can lie in it. */
+  /** The shortest prefix of a span of several subnets. No other network can lie within a span. */
   public static final int WIDEST_SPAN = 12;
 
-  /**
-   * One IPv4 subnet.
-   *
-   * @param range the part that is handed out
-   */
+  /** One IPv4 subnet, and the range of it that addresses are allocated from. */
   public record Pool(Subnet subnet, Subnet range) {}
 
   public static OverlayPools of(Optional<IpamOptions> ipam) {
     return new OverlayPools(ipam.flatMap(IpamOptions::configs).orElse(List.of()));
   }
 
-  /** Whether it has no more than every version knows. */
+  /** Whether all versions support these pools: one IPv4 subnet without auxiliary addresses. */
   public boolean isPlain() {
     return configs.size() <= 1
         && ipv6Configs().isEmpty()
         && configs.stream().allMatch(one -> one.auxiliaryOrEmpty().isEmpty());
   }
 
-  /** In the order in which they are used. */
+  /** The IPv4 pools, in the order of allocation. */
   public List<Pool> ipv4() {
     List<Pool> pools = new ArrayList<>();
     for (IpamConfig config : configs) {
@@ -51,17 +47,16 @@ public record OverlayPools(List<IpamConfig> configs) {
     return pools;
   }
 
-  /** Empty without an IPv4 subnet. */
   public Optional<Subnet> span() {
     return ipv4().stream().map(Pool::subnet).reduce(Subnet::span);
   }
 
-  /** A valid network has at most one. */
+  /** The IPv6 pools. A valid network has at most one. */
   public List<IpamConfig> ipv6Configs() {
     return configs.stream().filter(IpamConfig::isIpv6).toList();
   }
 
-  /** Empty unless it has subnets of both families. */
+  /** The IPv6 pool; empty unless the network has both IPv4 and IPv6 subnets. */
   public Optional<Ipv6Pool> ipv6() {
     for (IpamConfig config : configs) {
       Optional<IpPrefix> prefix = config.subnet().filter(Ipv6::is).flatMap(IpPrefix::parse);
@@ -79,7 +74,7 @@ public record OverlayPools(List<IpamConfig> configs) {
         && numbers(gateways()).noneMatch(gateway -> gateway == address);
   }
 
-  /** What is never handed out: both ends of each subnet, gateways and auxiliary addresses. */
+  /** Addresses never allocated: both ends of each subnet, gateways and auxiliary addresses. */
   public Set<Long> reserved() {
     Set<Long> all = new HashSet<>();
     ipv4().forEach(pool -> all.addAll(List.of(pool.subnet().first(), pool.subnet().last())));
@@ -93,7 +88,7 @@ public record OverlayPools(List<IpamConfig> configs) {
     return configs.stream().flatMap(one -> one.gateway().stream());
   }
 
-  /** An IPv6 address takes the one that goes with it. */
+  /** An IPv6 address counts as the IPv4 address that maps to it. */
   private LongStream numbers(Stream<String> addresses) {
     Optional<Ipv6Pool> ipv6 = ipv6();
     return addresses

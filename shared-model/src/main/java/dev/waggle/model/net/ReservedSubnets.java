@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Addresses that no overlay network can have. */
 public final class ReservedSubnets {
-  /** No address, loopback, link-local, the tunnel of encrypted networks, multicast and above. */
+  /** Unspecified, loopback, link-local, the encryption tunnel, multicast and above. */
   private static final List<Subnet> ALL =
       Stream.of("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "198.19.0.0/16", "224.0.0.0/3")
           .map(Subnet::of)
@@ -14,7 +14,7 @@ public final class ReservedSubnets {
 
   private ReservedSubnets() {}
 
-  /** The first of them that overlaps the subnet. */
+  /** Returns the first reserved range that overlaps the subnet. */
   public static Optional<Subnet> overlapping(Subnet subnet) {
     return ALL.stream().filter(subnet::overlaps).findFirst();
   }

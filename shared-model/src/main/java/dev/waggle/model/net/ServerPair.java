@@ -8,15 +8,15 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * The second and third nameserver of a container. The engine asks only three, and the gateway is
- * one of them. So a relay on the host stands for these two. They follow it in {@code Dns}, where
- * the engine ignores them and the node finds them again.
+ * The second and third nameserver of a container. The engine queries only three servers, and the
+ * gateway is one of them, so a relay on the host replaces these two. They are listed after the
+ * relay in {@code Dns}, where the engine ignores them and the node can read them back.
  */
 public record ServerPair(String second, String third) {
   private static final long FIRST_ADDRESS = Ipv4.number("169.254.192.0");
   private static final int ADDRESSES = 8_192;
 
-  /** Of the servers that a user has named; empty if there is no third. */
+  /** Returns the pair from a user's nameservers, or empty if there are fewer than three. */
   public static Optional<ServerPair> of(List<String> named) {
     return named.size() < 3
         ? Optional.empty()
@@ -35,7 +35,7 @@ public record ServerPair(String second, String third) {
     return others;
   }
 
-  /** Containers keep this address, so the formula must never change. It is not unique. */
+  /** The relay's address, not unique. Containers store it, so the formula must never change. */
   public String relay() {
     CRC32 sum = new CRC32();
     sum.update((second + " " + third).getBytes(StandardCharsets.UTF_8));
@@ -46,12 +46,12 @@ public record ServerPair(String second, String third) {
     return List.of(second, third);
   }
 
-  /** Whether the host finds the same two servers as a container on overlays with these subnets. */
+  /** Whether the host can reach both servers: neither is on loopback or in these subnets. */
   public boolean canBeRelayed(List<String> subnets) {
     return isOutside(second, subnets) && (isOutside(third, subnets) || third.indexOf(':') > 0);
   }
 
-  /** Whether it is an IPv4 address that is neither on loopback nor in these subnets. */
+  /** Whether the server is an IPv4 address that is neither on loopback nor in these subnets. */
   public static boolean isOutside(String server, List<String> subnets) {
     return Ipv4.parse(server).stream()
         .anyMatch(

@@ -10,7 +10,7 @@ public final class StandInNames {
   private static final int OF_ID = 12;
   private static final Pattern MARKED = Pattern.compile("(.+)-waggle-([0-9a-z]{25})");
 
-  /** What a marked name says. */
+  /** The swarm network's name and id, as parsed from a {@link #marked} name. */
   public record Mark(String name, String id) {}
 
   private StandInNames() {}
@@ -23,12 +23,12 @@ public final class StandInNames {
     return ingress ? "zz-" + name : name;
   }
 
-  /** For a network whose preferred name the engine has given away. */
+  /** The fallback name, used if the preferred name is taken on the engine. */
   public static String second(String preferred, String id) {
     return preferred + "-" + id.substring(0, Math.min(OF_ID, id.length()));
   }
 
-  /** An engine refuses labels beside {@code ConfigFrom}, so there the name says whose it is. */
+  /** A name that embeds the id, because an engine refuses labels with {@code ConfigFrom}. */
   public static String marked(String name, String id) {
     return name + "-waggle-" + id;
   }

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
 /**
- * IPv4 addresses that begin alike, such as {@code 10.0.1.0/24}.
+ * An IPv4 subnet, such as {@code 10.0.1.0/24}.
  *
  * @param first the lowest address; bits beyond the prefix are dropped
  * @param length of the prefix, 0 to 32
@@ -20,7 +20,7 @@ public record Subnet(long first, int length) implements Comparable<Subnet> {
     first &= -(1L << (32 - length));
   }
 
-  /** From CIDR form; empty for any other text. */
+  /** Parses CIDR notation. Returns empty for any other text. */
   public static Optional<Subnet> parse(String cidr) {
     int slash = cidr.indexOf('/');
     String length = cidr.substring(slash + 1);
@@ -38,7 +38,7 @@ public record Subnet(long first, int length) implements Comparable<Subnet> {
         .orElseThrow(() -> new IllegalArgumentException("invalid IPv4 subnet: " + cidr));
   }
 
-  /** How many addresses it has, the first and the last included. */
+  /** The number of addresses, including the network and broadcast addresses. */
   public long size() {
     return 1L << (32 - length);
   }
@@ -55,12 +55,12 @@ public record Subnet(long first, int length) implements Comparable<Subnet> {
     return first <= other.last() && other.first <= last();
   }
 
-  /** Whether it has the address, and neither as its first nor as its last. */
+  /** Whether the address is in the subnet, and is not its network or broadcast address. */
   public boolean hasHost(long address) {
     return first < address && address < last();
   }
 
-  /** The smallest one that holds both. */
+  /** Returns the smallest subnet that contains both subnets. */
   public Subnet span(Subnet other) {
     int common = Integer.numberOfLeadingZeros((int) (first ^ other.first));
     return new Subnet(first, Math.min(common, Math.min(length, other.length)));

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The cluster itself: exactly one of it. */
+/** The cluster object. A swarm has exactly one. */
 @RecordBuilder
 public record Cluster(
     ClusterId id,
@@ -60,26 +60,26 @@ public record Cluster(
   }
 
   /**
-   * What only managers know of the cluster. Its text form shows no secret.
+   * The managers' internal state of the cluster. {@code toString} shows no secret.
    *
    * @param caKeyPem key of the certificate authority; empty with an external one
    * @param caCertPem certificates of the authority
    * @param workerToken join token of workers
    * @param managerToken join token of managers
    * @param unlockKey key that wraps the managers' own keys, while autolock is on
-   * @param rootRotation the root that is being brought in
+   * @param rootRotation the new root during a rotation
    * @param lastForcedRotation {@code ForceRotate} that was last acted on
    * @param epoch counts forced new clusters
    * @param format of the state, which leaders raise when they enable a {@link Feature}
    * @param nextRaftNumber next {@code n} for a Raft id {@code <node id>.<n>}
    * @param removedNodes node id to the cluster time until which its certificate stays refused
-   * @param settings settings of our own
-   * @param clients who has got a certificate for the API, the oldest first
-   * @param unlockHandover how far the newest unlock key is on its way to the operator
+   * @param settings the settings that Docker does not have
+   * @param clients the remote clients with an API certificate, oldest first
+   * @param unlockHandover tracks whether the operator has fetched the newest unlock key
    * @param backedUpAt when the last backup was requested. An older leader drops it, which is
    *     harmless
    * @param earlierBackupAt present until the client of that request reports its file as written:
-   *     the time of the last backup that counts, or 1970. An older leader drops it
+   *     the time of the last completed backup, or 1970. An older leader drops it
    * @param restoration present if the swarm was restored from a backup
    * @param removedStacks the newest first. An older leader drops them, and they count as new
    */
@@ -114,12 +114,11 @@ public record Cluster(
       return with().workerToken(workerToken).managerToken(managerToken).build();
     }
 
-    /** The time of the last backup that counts; 1970 if there is none. */
+    /** The time of the last completed backup; 1970 if there is none. */
     public Instant lastBackup() {
       return earlierBackupAt.or(() -> backedUpAt).orElse(Instant.EPOCH);
     }
 
-    /** As {@link UnlockHandover} has them. */
     public List<String> heldUnlockKeys() {
       return unlockHandover.map(UnlockHandover::heldKeys).orElse(List.of());
     }
@@ -129,12 +128,11 @@ public record Cluster(
       return rootRotation.map(RootRotation::caCertPem).orElse(caCertPem);
     }
 
-    /** Its key. */
     public String signerKeyPem() {
       return rootRotation.map(RootRotation::caKeyPem).orElse(caKeyPem);
     }
 
-    /** PEM text of what leads from the signer to each root that a node may trust; mostly empty. */
+    /** The cross-signed certificates (PEM) from the signer to each trusted root; usually empty. */
     public String links() {
       return rootRotation.map(next -> next.crossSignedCertPem() + next.bridgeCertPem()).orElse("");
     }
@@ -159,12 +157,12 @@ public record Cluster(
   }
 
   /**
-   * The root that signs during a rotation. From the second step on it is the swarm's root, too.
+   * The new root, which signs during a rotation. From the second step on it is the swarm's root.
    *
-   * @param crossSignedCertPem its key, signed by the swarm's root; empty if it is that root
-   * @param bridgeCertPem the key of the swarm's root, signed by the root before it; empty once no
-   *     node trusts that one
-   * @param tokens those that hold once it is the swarm's root
+   * @param crossSignedCertPem the new root, cross-signed by the swarm's root; empty if the same
+   * @param bridgeCertPem the swarm's root, cross-signed by the previous root; empty once no node
+   *     trusts the previous root
+   * @param tokens the join tokens that take effect when the new root becomes the swarm's root
    */
   @RecordBuilder
   public record RootRotation(
@@ -181,13 +179,13 @@ public record Cluster(
   }
 
   /**
-   * The way of a new unlock key to the operator. An older leader drops this, and then only the new
-   * key counts, as it does for that version.
+   * Keeps old unlock keys valid until the operator has fetched the new one. An older leader drops
+   * this record, and then only the new key is valid, as is usual in that version.
    *
-   * @param heldKeys the keys that the operator may hold in its place, the oldest first; none once
-   *     it is fetched. The empty string stands for no lock
-   * @param versionBefore of the cluster before the fetch was noted, which is as good as the present
-   *     one for an update; 0 until then
+   * @param heldKeys the keys that the operator may still hold, oldest first; none after the fetch.
+   *     The empty string means that autolock was off
+   * @param versionBefore the cluster's version before the fetch was recorded, which an update may
+   *     still name; 0 until the fetch
    */
   public record UnlockHandover(List<String> heldKeys, long versionBefore) {
     public UnlockHandover {
@@ -201,14 +199,14 @@ public record Cluster(
   }
 
   /**
-   * The last restore. No older manager can lead before it is over, unless one is promoted.
+   * The last restore. No manager of an older version can lead during it, unless one is promoted.
    *
-   * @param takenAt when its backup was taken
-   * @param restoredAt empty until the restored manager has led; a later {@code --force-new-cluster}
-   *     sets it anew
-   * @param holding whether nothing is decided about tasks, because nodes have not rejoined yet
-   * @param rival host and port of a manager of the backup's swarm that was seen with a leader
-   * @param rehearsal whether this is only a copy to look at
+   * @param takenAt when the backup was taken
+   * @param restoredAt empty until the restored manager first leads; a later {@code
+   *     --force-new-cluster} sets it again
+   * @param holding whether task orchestration is paused, because nodes have not rejoined yet
+   * @param rival host and port of a manager of the original swarm that was seen with a leader
+   * @param rehearsal whether this swarm is only a copy for inspection
    */
   @RecordBuilder
   public record Restoration(
@@ -220,9 +218,9 @@ public record Cluster(
       implements ClusterRestorationBuilder.With {}
 
   /**
-   * Settings that the reference system does not have.
+   * Settings that Docker does not have.
    *
-   * @param grace how long a node may be silent and yet answer probes
+   * @param grace how long a node that still answers probes may miss heartbeats
    * @param rebalance whether tasks move to nodes that come back
    * @param cleanup whether nodes remove unused images that they have pulled
    * @param cleanupAfter how long such an image must have been unused
@@ -232,7 +230,7 @@ public record Cluster(
       Duration grace, boolean rebalance, boolean cleanup, Duration cleanupAfter, boolean ipv6) {
     private static final Duration WEEK = Duration.ofDays(7);
 
-    /** Of a new swarm. An upgraded one has no IPv6: its firewalls may know only IPv4. */
+    /** The defaults of a new swarm. Upgraded swarms have IPv6 off: firewalls may not cover it. */
     public static final Settings DEFAULT =
         new Settings(Duration.ofSeconds(30), false, false, WEEK, true);
 

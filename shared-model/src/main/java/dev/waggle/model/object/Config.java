@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Bytes that tasks read. */
+/** A swarm config: non-secret data that tasks read as a file. */
 @RecordBuilder
 public record Config(
     ConfigId id,
@@ -19,7 +19,7 @@ public record Config(
     ConfigSpec spec,
     Optional<Superseded> bookkeeping)
     implements StoredObject, PayloadObject<Config>, ConfigBuilder.With {
-  /** One that has its name. */
+  /** Creates a config that is not superseded. */
   public Config(
       ConfigId id, Version version, Instant createdAt, Instant updatedAt, ConfigSpec spec) {
     this(id, version, createdAt, updatedAt, spec, Optional.empty());

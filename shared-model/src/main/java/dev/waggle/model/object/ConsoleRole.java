@@ -15,7 +15,6 @@ public enum ConsoleRole {
     this.apiName = apiName;
   }
 
-  /** The word of the API. */
   public String apiName() {
     return apiName;
   }
@@ -25,7 +24,6 @@ public enum ConsoleRole {
     return compareTo(other) >= 0;
   }
 
-  /** The constant of an API word; empty for a word that is not known. */
   public static Optional<ConsoleRole> fromApi(String word) {
     return Arrays.stream(values()).filter(role -> role.apiName.equals(word)).findFirst();
   }

@@ -12,14 +12,14 @@ import java.util.Optional;
  * A one-time link to the console and, once it is opened, the session of the browser that opened it.
  * It holds only hashes, so a copy of the log lets nobody in.
  *
- * @param createdMillis cluster time of {@code createdAt}
- * @param createdBy who asked for the link, as the history names callers
+ * @param createdMillis {@code createdAt} in cluster time
+ * @param createdBy the caller that requested the link, as shown in the history
  * @param lifetime counted from the creation of the link
  * @param codeHash SHA-256 of the link's code
  * @param proofHash SHA-256 of the cookie and the key together; empty until the link is opened
- * @param makers the session that made the link, last, and those that made that one; empty for a
- *     link of the API socket, and if a version that does not store them has written it
- * @param makersLost true if it has more makers than are stored, before the first one
+ * @param makers the chain of sessions that led to this link, the direct creator last; empty if the
+ *     link came from the API socket, or an older version wrote it
+ * @param makersLost true if the oldest sessions of that chain are not stored
  */
 @RecordBuilder
 public record ConsoleSession(
@@ -61,12 +61,12 @@ public record ConsoleSession(
     return createdAt.plus(validity());
   }
 
-  /** The same in cluster time. */
+  /** {@link #expiresAt} in cluster time. */
   public long expiresMillis() {
     return createdMillis + validity().toMillis();
   }
 
-  /** By the wall clock, because cluster time stands still while a swarm has no leader. */
+  /** Uses the wall clock, because cluster time stands still while a swarm has no leader. */
   public boolean isValidAt(Instant now) {
     return now.isBefore(expiresAt());
   }

@@ -1,6 +1,6 @@
 package dev.waggle.model.object;
 
-/** With which machines may join. The text form shows neither. */
+/** The tokens with which nodes join. {@code toString} hides both. */
 public record JoinTokens(String worker, String manager) {
 
   @Override

@@ -9,7 +9,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A network of the swarm, with what the allocator gave. */
+/** A swarm network, with its allocated driver state and subnets. */
 @RecordBuilder
 public record Network(
     NetworkId id,

@@ -37,7 +37,7 @@ public record Node(
     return id.value();
   }
 
-  /** Name by which people know it; empty until it has reported. */
+  /** The hostname, or an empty string until the node has reported one. */
   public String hostname() {
     return description.hostname().orElse("");
   }
@@ -52,44 +52,43 @@ public record Node(
     return bookkeeping.observedRole();
   }
 
-  /** Whether it is a manager, or is to become one. */
+  /** Whether the node is a manager, or is being promoted. */
   public boolean mayLead() {
     return role() == Role.MANAGER || spec.wantedRole() == Role.MANAGER;
   }
 
-  /** Whether the version that it last reported has the feature. */
+  /** Whether the node's last reported version has the feature. */
   public boolean supports(Feature feature) {
-    // The features without a format came with the version that reports its trust.
+    // Features without a format came with the first version that reports a trust mark.
     return feature.hasFormat()
         ? bookkeeping.readsFormat().orElse(0) >= feature.format()
         : bookkeeping.trust().isPresent();
   }
 
   /**
-   * What only managers know of a node.
+   * The managers' internal state of a node.
    *
    * @param membership {@code pending} or {@code accepted}
-   * @param certificatePem the certificate last issued, then those of other keys that it may hold
-   * @param raftId member of the log, {@code <node id>.<n>}
-   * @param raftAddr address with port of that member
-   * @param clusterAddr address with port of its cluster port, as it advertised it when it joined
-   * @param downSinceMillis cluster time at which it was found down
-   * @param observedRole the role it has now
+   * @param certificatePem the certificate last issued, then those of other keys the node may hold
+   * @param raftId a manager's Raft member name, {@code <node id>.<n>}
+   * @param raftAddr host and port of a manager's Raft port
+   * @param clusterAddr host and port of the cluster port, as advertised at the join
+   * @param downSinceMillis cluster time at which the node was marked down
+   * @param observedRole the node's current role
    * @param bootId the kernel's boot id last reported
-   * @param probe where its kernel can be asked for a sign of life
+   * @param probe where a TCP connect can check that the machine is alive
    * @param certificateEndedMillis cluster time at which the certificate last issued was found
-   *     ended; empty as long as it is valid
-   * @param network empty until it has reported on networks
+   *     expired; empty while it is valid
+   * @param network empty until the node has reported on networks
    * @param trust the {@link TrustMark} last reported; older versions report none
-   * @param readsFormat the newest format of the state that it last reported to read; older versions
-   *     report none
+   * @param readsFormat the newest state format that the node reads; older versions report none
    * @param certifiedEpoch the epoch in which the last certificate was issued; older versions drop
    *     it, which only makes the check of keys more lenient
-   * @param impairment empty while nothing is wrong with its part in networks
-   * @param demotedEpoch the epoch in which it was last demoted; older versions drop it, and then an
-   *     old manager keeps its log until it leaves
-   * @param removedImages empty until its clean-up has removed one
-   * @param pins by the end of their labels
+   * @param impairment empty while the node's networking works
+   * @param demotedEpoch the epoch in which the node was last demoted; older versions drop it, and
+   *     then an old manager keeps its log until it leaves
+   * @param removedImages empty until the node's clean-up has removed an image
+   * @param pins details of the data pinned to the node, by the suffix of each pin's label
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -163,11 +162,10 @@ public record Node(
   }
 
   /**
-   * Where a bare connect asks the node's kernel for a sign of life.
+   * The target of the TCP connect that checks whether a node's machine is alive.
    *
    * @param address host and port that the node reported; never its Raft port
-   * @param answers whether it has ever answered, accepting or refusing; one that never did says
-   *     nothing by being silent
+   * @param answers whether a connect was ever accepted or refused. If not, a timeout proves nothing
    */
   @RecordBuilder
   public record ProbeTarget(String address, boolean answers)

@@ -11,10 +11,10 @@ public sealed interface PayloadObject<T extends PayloadObject<T>> permits Secret
 
   Instant updatedAt();
 
-  /** Present once it is superseded. The component's name keeps it out of the API's answers. */
+  /** Present once the object is superseded. The codec hides fields of this name from the API. */
   Optional<Superseded> bookkeeping();
 
-  /** Whether a newer one has its name: then it is only found by its id. */
+  /** Whether a newer object has taken over the name. This one is then found only by its id. */
   default boolean isSuperseded() {
     return bookkeeping().isPresent();
   }
@@ -23,12 +23,12 @@ public sealed interface PayloadObject<T extends PayloadObject<T>> permits Secret
     return spec().nameOrEmpty();
   }
 
-  /** The object after a change of its labels. */
+  /** Returns a copy with new labels. */
   T labelled(Map<String, String> labels, Instant updatedAt);
 
-  /** The object after the one with this id has taken over its name. */
+  /** Returns a copy whose name the object with the id {@code successor} has taken over. */
   T supersededBy(String successor, Instant at);
 
-  /** The object when it has its name back. */
+  /** Returns a copy that is no longer superseded. */
   T revived();
 }

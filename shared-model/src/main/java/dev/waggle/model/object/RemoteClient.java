@@ -8,13 +8,12 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A person or a tool that has got a certificate for the API. Only what is written here counts, so a
- * manager that does not know a client refuses it.
+ * A person or tool with a client certificate for the API. A certificate is valid only with this
+ * record, so a manager refuses clients that it does not know.
  *
- * @param key {@link #digest} of its public key
- * @param root {@link #digest} of the root certificate that it was given to trust; empty once that
- *     was replaced
- * @param hosts names and addresses by which it reaches managers, beside those that they know
+ * @param key the {@link #digest} of the client's public key
+ * @param root the {@link #digest} of the root CA that it trusts; empty once that was replaced
+ * @param hosts extra names and addresses by which the client reaches managers
  */
 public record RemoteClient(
     String name,
@@ -24,10 +23,10 @@ public record RemoteClient(
     Instant createdAt,
     Instant expiresAt,
     boolean revoked) {
-  /** The form of a name, which is also that of a docker context and of a directory. */
+  /** The pattern of a client's name, which also names a docker context and a directory. */
   public static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}";
 
-  /** The {@code OU} of its certificate. No version takes it for a node's. */
+  /** The {@code OU} of client certificates. No version mistakes it for a node's. */
   public static final String UNIT = "swarm-client";
 
   public RemoteClient {

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Bytes that only tasks which use them may see. */
+/** A swarm secret: data that only the tasks which use it may read. */
 @RecordBuilder
 public record Secret(
     SecretId id,
@@ -20,7 +20,7 @@ public record Secret(
     SecretSpec spec,
     Optional<Superseded> bookkeeping)
     implements StoredObject, PayloadObject<Secret>, AnswerForm<Secret>, SecretBuilder.With {
-  /** One that has its name. */
+  /** Creates a secret that is not superseded. */
   public Secret(
       SecretId id, Version version, Instant createdAt, Instant updatedAt, SecretSpec spec) {
     this(id, version, createdAt, updatedAt, spec, Optional.empty());

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** What the user wants to run, and how far it is. */
+/** A swarm service: its spec, its endpoint, and the status of its updates and job runs. */
 @RecordBuilder
 public record Service(
     ServiceId id,
@@ -56,14 +56,14 @@ public record Service(
   }
 
   /**
-   * What only managers know of a service.
+   * The managers' internal state of a service.
    *
    * @param specVersion log index at which the spec was accepted
-   * @param previousSpecVersion the same of the previous spec, 0 without one
-   * @param registryAuth credentials for pulling, as the client sent them
-   * @param previousRegistryAuth those of the previous spec
-   * @param updateRun the rolling update that is under way
-   * @param policy empty until it first has one
+   * @param previousSpecVersion log index of the previous spec, or 0 if there is none
+   * @param registryAuth pull credentials, as the client sent them
+   * @param previousRegistryAuth pull credentials of the previous spec
+   * @param updateRun the rolling update in progress
+   * @param policy empty until the service first uses a policy
    */
   @RecordBuilder
   public record Bookkeeping(
@@ -74,7 +74,6 @@ public record Service(
       Optional<UpdateRun> updateRun,
       Optional<PolicyState> policy)
       implements ServiceBookkeepingBuilder.With {
-    /** Of a service whose spec was never changed and that has no credentials. */
     public static final Bookkeeping NONE =
         new Bookkeeping(
             0, 0, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -104,7 +103,7 @@ public record Service(
     return withJobStatus(Optional.of(jobStatus));
   }
 
-  /** The job in its next run; the first is 0. */
+  /** Returns a copy that starts the job's next iteration. The first iteration is 0. */
   public Service inNextRun(Instant now) {
     long index = jobStatus.map(last -> last.jobIteration().index() + 1).orElse(0L);
     return withJobStatus(new JobStatus(new JobIteration(index), Optional.of(now)))
@@ -136,7 +135,7 @@ public record Service(
     return bookkeeping.policy().map(PolicyState::scaleSteps).orElse(List.of());
   }
 
-  /** The autoscaler's step from that version to this one. */
+  /** Returns the autoscaler's newest step, if it was made after {@code before}. */
   public Optional<ScaleStep> stepSince(Service before) {
     return scaleSteps().stream().findFirst().filter(step -> !before.scaleSteps().contains(step));
   }
@@ -145,14 +144,17 @@ public record Service(
     return bookkeeping.policy().filter(PolicyState::beyondMax).isPresent();
   }
 
-  /** The first call needs {@link dev.waggle.model.meta.Feature#POLICIES}. */
+  /** Updates the policy state. Creating it requires the feature {@code POLICIES}. */
   public Service withPolicyState(UnaryOperator<PolicyState> change) {
     PolicyState kept =
         bookkeeping.policy().orElseGet(() -> PolicyState.over(Math.max(0, version.index() - 1)));
     return withBookkeeping(bookkeeping.withPolicy(Optional.of(change.apply(kept))));
   }
 
-  /** Whether it has policies, and the spec of that version. Their writes make no version stale. */
+  /**
+   * Whether the service has policies, and its spec is unchanged since version {@code seen}. Writes
+   * by policies must not make a client's version stale.
+   */
   public boolean hasSpecOfVersion(long seen) {
     return seen <= version.index()
         && bookkeeping.policy().filter(kept -> kept.writtenOver() < seen).isPresent();

@@ -15,9 +15,9 @@ import java.util.Optional;
  * A stack as one deploy or rollback left it. Only its state ever changes.
  *
  * @param createdMillis cluster time of the summary's {@code createdAt}
- * @param check of the plan that made it, by which a repeated request is known
+ * @param check the checksum of the revision's plan, which identifies a repeated request
  * @param leftOver services that were no longer in the file: no rollout waits for them
- * @param bytes what it takes, with the secrets and configs that it brought
+ * @param bytes the revision's size, including the secrets and configs that it added
  * @param memory empty from older versions
  */
 @RecordBuilder
@@ -37,7 +37,7 @@ public record StackRevision(
     leftOver = List.copyOf(leftOver);
   }
 
-  /** The revisions of a stack sort by their numbers. */
+  /** Returns a revision's key, zero-padded so that revisions sort by number. */
   public static String key(String stack, long number) {
     return String.format(Locale.ROOT, "%s/%010d", stack, number);
   }

@@ -2,7 +2,7 @@ package dev.waggle.model.object;
 
 import dev.waggle.model.meta.Version;
 
-/** What the replicated state holds, each kind in a table of its own. */
+/** An object of the replicated state. Each kind has its own table. */
 public sealed interface StoredObject
     permits Node,
         Service,
@@ -15,7 +15,7 @@ public sealed interface StoredObject
         RetainedSpec,
         ConsoleSession,
         StackRevision {
-  /** Key in its table: the identity, or what {@link RetainedSpec} says. */
+  /** The object's key in its table: its id, or a composite key if it has none. */
   String key();
 
   /** Log index of the last change. */

@@ -1,8 +1,4 @@
 package dev.waggle.model.object;
 
-/**
- * The mark of a secret or config whose name a newer one has taken over.
- *
- * @param by the id of the one that took it
- */
+/** Marks a secret or config whose name the newer object with the id {@code by} has taken. */
 public record Superseded(String by) {}

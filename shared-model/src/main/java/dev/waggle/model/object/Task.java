@@ -65,7 +65,7 @@ public record Task(
     return status.state();
   }
 
-  /** The volumes of its container that its spec does not name, once its node has told them. */
+  /** The container's volumes that the spec does not name, once the node has reported them. */
   public List<String> anonymousVolumes() {
     return status
         .containerStatus()
@@ -87,7 +87,7 @@ public record Task(
     return bookkeeping.move().filter(TaskMove::open);
   }
 
-  /** One for each of its mounts of cluster volumes, in their order; none before it has a node. */
+  /** The ids of the task's cluster volumes, in mount order; empty until it is scheduled. */
   public List<VolumeId> volumeIds() {
     return volumes.isEmpty()
         ? List.of()
@@ -99,19 +99,18 @@ public record Task(
   }
 
   /**
-   * What only managers know of a task. Times are cluster time in milliseconds.
+   * The managers' internal state of a task. Times are cluster time in milliseconds.
    *
-   * @param specVersion which {@link RetainedSpec} of its service it was made from
-   * @param createdAtMillis when it was made
+   * @param specVersion the {@link RetainedSpec} that the task was created from
    * @param statusAppliedAtMillis when its newest status was applied
-   * @param startAtMillis end of its restart delay: not before that it is desired to run
-   * @param awaits the predecessor that must have stopped before it may start
-   * @param awaitUntilMillis when that waiting is given up
+   * @param startAtMillis the end of its restart delay, before which it is not desired to run
+   * @param awaits the predecessor that must stop before this task may start
+   * @param awaitUntilMillis when that wait times out
    * @param desiredShutdownAtMillis when it was first desired to stop
-   * @param trial its part in the rolling update that made it; empty if none did
-   * @param move present if a move made it
-   * @param failures of the tasks right before it in its slot
-   * @param startedAtMillis when it began to run; noted only once a later status is applied
+   * @param trial present if a rolling update created and monitors the task
+   * @param move present if a rebalance or drain created the task
+   * @param failures the failures of its immediate predecessors in the slot
+   * @param startedAtMillis when it began to run; recorded only once a later status is applied
    * @param handover present if its predecessor was stopped for a shutdown of its machine
    */
   @RecordBuilder
@@ -130,7 +129,7 @@ public record Task(
       Optional<DataHint> data,
       Optional<Boolean> handover)
       implements TaskBookkeepingBuilder.With {
-    /** Of a task that was made now and waits for nothing. */
+    /** Returns the state of a new task without delay or predecessor. */
     public static Bookkeeping of(long specVersion, long nowMillis) {
       return new Bookkeeping(
           specVersion,
@@ -148,7 +147,7 @@ public record Task(
           Optional.empty());
     }
 
-    /** When it began to run. If it never did, the time of its status: it has run for 0 ms. */
+    /** When the task began to run. If it never ran, the time of its last status. */
     public long runningSinceMillis() {
       return startedAtMillis.orElse(statusAppliedAtMillis);
     }

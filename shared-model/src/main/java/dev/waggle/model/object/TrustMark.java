@@ -6,14 +6,14 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * A digest of a node's credentials without what is its own: the root that it trusts, and the
- * cross-signed certificates that it shows. Nodes at the same step of a root rotation have the same.
+ * A digest of the root that a node trusts and the cross-signed certificates that it presents. Nodes
+ * at the same step of a root rotation have the same trust mark.
  */
 public final class TrustMark {
   private TrustMark() {}
 
   /**
-   * @param links PEM text of what follows the node's certificate in its chain; mostly empty
+   * @param links the intermediates of the node's chain, as PEM text; usually empty
    */
   public static String of(String rootPem, String links) {
     byte[] both = (rootPem.strip() + links.strip()).getBytes(StandardCharsets.UTF_8);

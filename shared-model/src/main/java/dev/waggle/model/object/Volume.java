@@ -74,15 +74,15 @@ public record Volume(
   }
 
   /**
-   * What the API shows beside the cluster volume or not at all.
+   * The volume's state outside the API's {@code ClusterVolume} object.
    *
    * @param name unique in the cluster
-   * @param pendingDelete whether it goes once nobody uses it
-   * @param secrets their names by the plugin's keys, so that a replaced secret takes effect
-   * @param epoch of the swarm in which the publications are known to be all
-   * @param controller the manager whose agent makes the controller calls, while there are any
-   * @param handoverAtMillis if that manager is away: when its last call must have ended
-   * @param failure of the last call to create or delete it
+   * @param pendingDelete whether the volume is deleted once it is unused
+   * @param secrets maps the plugin's keys to secret names, so that a replaced secret takes effect
+   * @param epoch the swarm epoch in which {@code publications} is known to be complete
+   * @param controller the manager whose agent makes the CSI controller calls, while there are any
+   * @param handoverAtMillis if that manager is unreachable: when its last call must have ended
+   * @param failure the error of the last call to create or delete the volume
    */
   @RecordBuilder
   public record Bookkeeping(

@@ -1,3 +1,3 @@
-/** Objects as the managers store them: a spec, and what became of it. */
+/** The objects that managers store, each with its spec and status. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.model.object;

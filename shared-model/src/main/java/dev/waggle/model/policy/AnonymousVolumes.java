@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 
 /**
  * The names under which a slot keeps its anonymous volumes and its image's {@code VOLUME}s, such as
- * {@code shop_db.1.data-0a1b2c3d4e5f}. A manager knows no image, so it finds a slot's pins by their
- * prefix.
+ * {@code shop_db.1.data-0a1b2c3d4e5f}. A manager cannot inspect images, so it finds a slot's pins
+ * by their prefix.
  */
 public final class AnonymousVolumes {
   private static final Pattern NAME = Pattern.compile("([\\w-]+)\\.\\d+\\.[\\w-]*-\\p{XDigit}{12}");
@@ -23,7 +23,7 @@ public final class AnonymousVolumes {
     return prefix(service, slot) + LocalData.nameOf(LocalData.normalized(target));
   }
 
-  /** The name of the service, if the volume has such a name. */
+  /** Returns the service's name, if the volume's name follows this scheme. */
   public static Optional<String> serviceOf(String volume) {
     return Optional.of(NAME.matcher(volume)).filter(Matcher::matches).map(name -> name.group(1));
   }

@@ -9,20 +9,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The range of a service's replicas, and the use that a task should have.
+ * A service's autoscaling policy: the range of replicas, and the target usage per task.
  *
- * @param target unknown for what does not count
- * @param downAfter how long fewer tasks must have been enough
+ * @param target CPU and memory; a resource without a target is unknown
+ * @param downAfter how long fewer tasks must have sufficed before the service scales down
  */
 public record Autoscale(long min, long max, Use target, Duration downAfter) {
-  /** A service grows once its use is so many times its target. */
+  /** A service scales up once its usage exceeds the target by this factor. */
   public static final double TOLERANCE = 1.1;
 
   public long within(long replicas) {
     return Math.max(min, Math.min(max, replicas));
   }
 
-  /** The spec with the count that a write leaves. A client can only stop and start the service. */
+  /** Returns the spec with the replicas to store. A client can only scale to and from 0. */
   public ServiceSpec written(ServiceSpec sent, long present) {
     return sent.replicas() == 0
         ? sent
@@ -37,7 +37,7 @@ public record Autoscale(long min, long max, Use target, Duration downAfter) {
     return min + "-" + max;
   }
 
-  /** For a client that asks for another count. */
+  /** The explanation for a client that asks for another replica count. */
   public String whyItHas(String service, long replicas) {
     return "%s has %s, because it autoscales within %s: change the label %s, or scale it to 0 to stop it"
         .formatted(service, Words.count(replicas, "replica"), range(), Label.AUTOSCALE.key());

@@ -12,11 +12,11 @@ import java.util.Arrays;
 import java.util.Map;
 
 /**
- * Five fields with the meaning of crontab(5), each as bits.
+ * A crontab(5) expression, with each of its five fields as a bit set.
  *
- * @param eitherDay neither day nor weekday begins with {@code *}, so one of them is enough
- * @param followsRealTime the hour begins with {@code *}. Else a time that summer time leaves out
- *     comes at the end of the gap, and one that it repeats comes once
+ * @param eitherDay neither day nor weekday starts with {@code *}, so either may match
+ * @param followsRealTime the hour starts with {@code *}. Otherwise a time that daylight saving
+ *     skips fires at the end of the gap, and a repeated time fires once
  */
 record CronExpression(
     long minutes,
@@ -71,7 +71,7 @@ record CronExpression(
     return field.startsWith("*") || field.startsWith("?");
   }
 
-  /** Each date falls on each weekday in some year. */
+  /** Whether any date matches. Ignores weekdays: each date falls on each one in some year. */
   private boolean everComes() {
     return eitherDay
         || Arrays.stream(Month.values())
@@ -81,7 +81,7 @@ record CronExpression(
                         && Long.numberOfTrailingZeros(days) <= month.maxLength());
   }
 
-  /** The first instant after this one. Searches one stretch of equal offset at a time. */
+  /** Returns the first match after {@code after}. Searches one UTC offset period at a time. */
   Instant next(Instant after, ZoneRules zone) {
     Instant stretch = after;
     LocalDateTime from =

@@ -29,7 +29,7 @@ enum CronField {
     this.names = names;
   }
 
-  /** The values as bits. */
+  /** Returns the matching values as a bit set. */
   long parse(String field) {
     return Arrays.stream(field.split(",", -1)).mapToLong(this::item).reduce(0, (a, b) -> a | b);
   }

@@ -12,7 +12,6 @@ public final class GoDuration {
 
   private GoDuration() {}
 
-  /** Empty for any other text. */
   public static Optional<Duration> parse(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     return PART.matcher(WHOLE.matcher(lower).matches() ? lower : "")

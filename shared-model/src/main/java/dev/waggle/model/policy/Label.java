@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The labels that users may set: where each belongs, and a right value. */
+/** The labels that users may set, each with the object it belongs on and an example value. */
 public enum Label {
   REBALANCE("rebalance", Owner.SERVICE, "auto"),
   RUN("run", Owner.SERVICE, "--shm-size 1g"),
@@ -27,7 +27,7 @@ public enum Label {
   AUTOSCALE_DOWN_AFTER("autoscale.down-after", Owner.SERVICE, "10m"),
   CLEANUP("cleanup", Owner.NODE, "auto"),
   PRIVILEGED("privileged", Owner.NODE, "allow"),
-  /** The volume's name follows. */
+  /** Pins a volume to a node. The key ends with the volume's name. */
   PIN("volume.", Owner.NODE, "here"),
   ON_CHANGE("on-change", Owner.CONFIG, "replace"),
   REGISTRY("registry", Owner.SECRET, "registry.example.com");
@@ -36,7 +36,7 @@ public enum Label {
 
   private static final int MOST_EDITS = 2;
 
-  /** What has labels. A secret takes those of a config, too. */
+  /** The kinds of objects with labels. A secret also accepts the labels of a config. */
   public enum Owner {
     SERVICE,
     CONTAINER,
@@ -59,7 +59,7 @@ public enum Label {
     return key;
   }
 
-  /** Whether the labels have this one with that word, in any case. */
+  /** Whether this label has the value {@code word}, ignoring case. */
   public boolean is(Map<String, String> labels, String word) {
     return labels.getOrDefault(key, "").strip().equalsIgnoreCase(word);
   }
@@ -93,7 +93,7 @@ public enum Label {
   /** The nearest label within two edits, whatever the case. */
   static Optional<Label> meantBy(String key) {
     String lower = key.toLowerCase(Locale.ROOT);
-    // Two edits leave a third of the prefix whole. Most labels end here.
+    // Fast path: two edits leave at least one third of the prefix intact.
     if (!lower.contains("dev") && !lower.contains(".wag") && !lower.contains("gle.")) {
       return Optional.empty();
     }

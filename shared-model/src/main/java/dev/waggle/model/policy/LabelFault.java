@@ -2,11 +2,11 @@ package dev.waggle.model.policy;
 
 import dev.waggle.model.meta.Printable;
 
-/** What is wrong with one label. The value is not shown: it tells a stored fault from a new one. */
+/** An error in one label. The value is never shown; it distinguishes old errors from new. */
 public record LabelFault(String key, String value, String reason, Label meant) {
   private static final int LONGEST_KEY = 100;
 
-  /** A fault that only the swarm's state shows. */
+  /** Creates an error that depends on the swarm's state, not on the label's value alone. */
   public static LabelFault of(Label label, String reason) {
     return new LabelFault(label.key(), "", reason, label);
   }

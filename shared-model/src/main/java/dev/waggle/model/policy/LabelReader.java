@@ -60,7 +60,7 @@ final class LabelReader {
     }
   }
 
-  /** For the labels that released versions read: they compare the exact text. */
+  /** Requires the exact value, for labels that older versions compare literally. */
   void exactly(Label label, String word) {
     if (has(label) && !word.equals(labels.get(label.key()))) {
       fault(label.key(), "it must have the value " + word, label);

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The one parser of Waggle's labels. */
+/** Parses and validates Waggle's labels. */
 public final class Labels {
   /** The label by which the docker command groups a stack. */
   public static final String STACK = "com.docker.stack.namespace";
@@ -19,14 +19,14 @@ public final class Labels {
   /** A service's image as its stack file names it. */
   public static final String STACK_IMAGE = "com.docker.stack.image";
 
-  /** {@code waggle import} writes these. */
+  /** The prefix of the labels that {@code waggle import} writes. */
   static final String IMPORT = Label.PREFIX + "import.";
 
   private static final Pattern VOLUME = Pattern.compile("[a-zA-Z0-9][\\w.-]{0,254}");
 
   private Labels() {}
 
-  /** What the service's labels ask for. A faulty label asks for nothing. */
+  /** Returns the policies of the service's labels. Invalid labels are ignored. */
   public static Policies policies(ServiceSpec spec) {
     return new ServiceLabels(spec).read();
   }
@@ -68,7 +68,7 @@ public final class Labels {
     return reader.faults();
   }
 
-  /** The {@link RegistryPrefix} of a secret whose label and content are right. */
+  /** The {@link RegistryPrefix} of a secret whose label and content are valid. */
   public static Optional<String> registry(PayloadSpec spec) {
     return spec instanceof SecretSpec && spec.labelsOrEmpty().containsKey(Label.REGISTRY.key())
         ? new LabelReader(spec.labelsOrEmpty(), Label.Owner.SECRET)
@@ -89,7 +89,7 @@ public final class Labels {
     return prefix;
   }
 
-  /** The volumes that the node's labels pin there. */
+  /** The volumes that the node's labels pin to it. */
   public static List<String> pins(NodeSpec spec) {
     return spec.labelsOrEmpty().keySet().stream()
         .filter(key -> key.startsWith(Label.PIN.key()))
@@ -101,7 +101,7 @@ public final class Labels {
     return VOLUME.matcher(name).matches();
   }
 
-  /** Whether the second labels have one of a node that the first lack, or with another value. */
+  /** Whether {@code after} adds or changes one of Waggle's labels. */
   public static boolean addsToNode(Map<String, String> before, Map<String, String> after) {
     return after.entrySet().stream()
         .filter(label -> !label.getValue().equals(before.get(label.getKey())))

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 /**
  * A named local volume or a bind, as a task mounts it.
  *
- * @param key ends the node label that pins it: the volume's name, or one that stands for the path
+ * @param key the suffix of its pin label: the volume's name, or a name derived from the path
  * @param source the volume's name, or the bind's path
- * @param path on the node: of a bind, or of a volume whose options bind a directory
+ * @param path the host path of a bind, or of a volume whose options bind a directory
  */
 public record LocalData(
     String key, String source, Optional<String> path, String target, boolean writable) {
@@ -25,14 +25,14 @@ public record LocalData(
   private static final Pattern PATH_KEY = Pattern.compile("path\\.[\\w-]*-\\p{XDigit}{12}");
   private static final int MAX_STEM = 40;
 
-  /** Each machine has its own, and a task means that of its node. */
+  /** System paths are never pinned: a task wants those of whichever node it runs on. */
   private static final Pattern OF_THE_SYSTEM =
       Pattern.compile(
           "/(proc|sys|dev|run|boot|bin|sbin|lib|lib64|usr/(s?bin|lib|src|share/zoneinfo)|etc/ssl/certs|var/run|var/lib/docker/containers)(/.*)?"
               + "|/(|etc|tmp|usr|var|var/log|var/lib/docker|var/lib/docker/volumes)|.*\\.sock"
               + "|/etc/(localtime|timezone|hosts|hostname|passwd|group|machine-id|os-release|resolv\\.conf)");
 
-  /** All that a task in this slot mounts, and that can be pinned. */
+  /** Returns the mounts of a task in this slot that can be pinned. */
   public static List<LocalData> of(String service, TaskSpec task, long slot) {
     return task.containerOrEmpty().mountsOrEmpty().stream()
         .flatMap(mount -> of(service, mount, slot).stream())
@@ -69,14 +69,14 @@ public record LocalData(
     return PATH_KEY.matcher(key).matches();
   }
 
-  /** Without repeated slashes, or one at the end. */
+  /** Removes repeated and trailing slashes. */
   public static String normalized(String path) {
     return path.contains("//") || path.endsWith("/")
         ? path.replaceAll("/+", "/").replaceAll("(?<=.)/$", "")
         : path;
   }
 
-  /** Stored in labels and names of volumes, so the rule never changes. */
+  /** Derives a name from a path. Labels and volume names store it, so never change the rule. */
   static String nameOf(String path) {
     String stem = path.substring(path.lastIndexOf('/') + 1).replaceAll("[^\\w-]", "-");
     return stem.substring(0, Math.min(stem.length(), MAX_STEM))

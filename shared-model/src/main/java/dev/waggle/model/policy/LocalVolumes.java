@@ -23,18 +23,18 @@ public final class LocalVolumes {
 
   private LocalVolumes() {}
 
-  /** Also an anonymous one, and one whose options name a directory or a disk of the node. */
+  /** Whether the mount is a local volume, even an anonymous one or one on a host path or disk. */
   public static boolean isLocal(Mount mount) {
     String type = driver(mount).flatMap(Driver::options).orElse(Map.of()).getOrDefault("type", "");
     return isVolume(mount) && !isOfPlugin(mount) && isLocalType(type);
   }
 
-  /** Of the option {@code type} of the driver {@code local}. */
+  /** Whether this {@code type} option of the {@code local} driver means the node's own disk. */
   public static boolean isLocalType(String type) {
     return !ELSEWHERE.matcher(type).matches();
   }
 
-  /** Only the plugin knows where the data lies, and whether two nodes may mount it. */
+  /** Whether a volume plugin is used. Only it knows where the data is and who may mount it. */
   public static boolean isOfPlugin(Mount mount) {
     return isVolume(mount)
         && !List.of("", "local").contains(driver(mount).flatMap(Driver::name).orElse(""));
@@ -55,7 +55,7 @@ public final class LocalVolumes {
         .filter(name -> !name.isEmpty());
   }
 
-  /** With the two templates that mean the same on each node. */
+  /** Returns the mount's source, with the slot and service name templates expanded. */
   static String source(String service, Mount mount, long slot) {
     String source = mount.source().orElse("");
     return source.contains("{{")
@@ -65,7 +65,7 @@ public final class LocalVolumes {
         : source;
   }
 
-  /** Of a volume with the options {@code o=bind} and {@code device=PATH}. */
+  /** The host path of a volume with the options {@code o=bind} and {@code device=PATH}. */
   static Optional<String> boundDirectory(Mount mount) {
     Map<String, String> options = driver(mount).flatMap(Driver::options).orElse(Map.of());
     return Optional.ofNullable(options.get("device"))
@@ -77,7 +77,7 @@ public final class LocalVolumes {
         .map(LocalData::normalized);
   }
 
-  /** Refuses a service of which no volume, or not each, can be pinned. */
+  /** Refuses a service that has nothing to pin, or a volume that cannot be pinned. */
   static void check(ServiceSpec spec, boolean hasOtherData) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     List<String> names = names("service", task, 1).toList();

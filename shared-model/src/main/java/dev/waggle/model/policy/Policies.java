@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the labels of a service ask for. Stored, so that deciders parse no label.
+ * The policies from a service's labels. Stored, so that deciders parse no label.
  *
  * @param rebalance empty where the swarm's setting decides
- * @param dependsOn whole names of services
+ * @param dependsOn full service names, with the stack's prefix
  * @param pinned whether tasks stay with their local volumes
  */
 @RecordBuilder

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** The content of a registry secret: {@code USER:PASSWORD}, as any editor or shell writes it. */
 public final class RegistryAccount {
-  /** It travels with each task. The longest tokens of cloud registries have half of that. */
+  /** The login is sent with each task. The longest cloud registry tokens are half this size. */
   private static final int MOST_BYTES = 8_192;
 
   /** A password may have colons and several lines, as a key in JSON has. */
@@ -27,7 +27,7 @@ public final class RegistryAccount {
     this.password = password;
   }
 
-  /** Throws unless {@link Labels#registry} has accepted the secret. No error quotes the bytes. */
+  /** Parses a secret that {@link Labels#registry} accepted, or throws. No error quotes it. */
   public static RegistryAccount of(Payload data) {
     BadValue.unless(
         data.size() <= MOST_BYTES, "the secret must hold USER:PASSWORD in 8 KB at most");
@@ -39,7 +39,7 @@ public final class RegistryAccount {
     return new RegistryAccount(login.group(1), login.group(2));
   }
 
-  /** As {@code X-Registry-Auth}. With containerd's image store it must name the image's host. */
+  /** Returns {@code X-Registry-Auth}. containerd's image store needs the image's host in it. */
   public String authFor(String image) {
     String host = RegistryPrefix.host(ImageReference.repository(image).orElse(""));
     String server = host.equals(RegistryPrefix.HUB) ? "https://index." + host + "/v1/" : host;

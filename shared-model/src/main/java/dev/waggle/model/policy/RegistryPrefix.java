@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code HOST[/PATH]}: the images that a registry secret is for, in one spelling. */
+/** The canonical {@code HOST[/PATH]} prefix of the images that a registry secret is for. */
 public final class RegistryPrefix {
   static final String HUB = "docker.io";
   private static final Set<String> HUB_ALIASES =
       Set.of("index." + HUB, "registry-1." + HUB, "registry.hub.docker.com", "hub.docker.com");
 
-  /** As {@code docker login} takes a registry, and writes it into its config file. */
+  /** The URL form that {@code docker login} accepts and writes into its config file. */
   private static final Pattern URL = Pattern.compile("https?://(?:([^/]+)/v[12]/?|(.*))");
 
   private RegistryPrefix() {}
@@ -30,7 +30,7 @@ public final class RegistryPrefix {
     return prefix;
   }
 
-  /** The prefixes that the image lies below, the longest first. */
+  /** Returns the prefixes that match the image, longest first. */
   public static List<String> covering(String image) {
     String name = ImageReference.repository(image).map(RegistryPrefix::canonical).orElse("");
     List<String> prefixes = new ArrayList<>();

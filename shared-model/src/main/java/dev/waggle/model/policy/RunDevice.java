@@ -21,9 +21,9 @@ public sealed interface RunDevice {
   record HostFile(String onHost, String inContainer, String permissions) implements RunDevice {}
 
   /**
-   * One device, or one for each name that the task was given of the kind.
+   * Parses a device. {@code {KIND}} expands to one device per resource assigned to the task.
    *
-   * @throws IllegalArgumentException if the names make no device
+   * @throws IllegalArgumentException if no valid device results
    */
   static List<RunDevice> of(String text, List<GenericResource> given) {
     String kind = kind(text).orElse(null);

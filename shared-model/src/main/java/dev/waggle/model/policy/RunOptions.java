@@ -21,7 +21,7 @@ public record RunOptions(
     Optional<String> runtime,
     List<String> hostNamespaces,
     List<String> securityOpts) {
-  /** The label by which a node consents. */
+  /** The node label that allows privileged options. */
   public static final String CONSENT = Label.PRIVILEGED.example();
 
   static final String NO_NEW_PRIVILEGES = "no-new-privileges";
@@ -33,7 +33,7 @@ public record RunOptions(
     securityOpts = Copies.of(securityOpts);
   }
 
-  /** Whether they can give root on the node. All but two harmless ones count so. */
+  /** Whether the options can give root on the node: all but shm-size and no-new-privileges. */
   public boolean needConsent() {
     return !equals(
         harmless(shmBytes, securityOpts.stream().filter(NO_NEW_PRIVILEGES::equals).toList()));
@@ -48,7 +48,7 @@ public record RunOptions(
     return !needConsent() || Label.PRIVILEGED.is(node.labelsOrEmpty(), "allow");
   }
 
-  /** The generic resources whose names stand in devices. */
+  /** The generic resource kinds that the devices use as {@code {KIND}}. */
   public List<String> resourceKinds() {
     return devices.stream().flatMap(device -> RunDevice.kind(device).stream()).distinct().toList();
   }

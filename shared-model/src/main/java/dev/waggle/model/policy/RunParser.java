@@ -13,10 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads the words of {@code docker run}. No error quotes a value: a pasted line may have a
- * password.
- */
+/** Parses {@code docker run} options. No error quotes a value, which may be a password. */
 final class RunParser {
   private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
   private static final Pattern WORD = Pattern.compile("(?:" + QUOTED + "|[^\\s\"']++)++");
@@ -41,7 +38,7 @@ final class RunParser {
     this.reserved = reserved;
   }
 
-  /** Empty if the words ask for nothing, as a variable of a stack file may. */
+  /** Returns empty if the text sets no option, as after an empty variable in a stack file. */
   static Optional<RunOptions> parse(String text, Resources reserved) {
     return Optional.of(new RunParser(reserved).read(text))
         .filter(options -> !options.equals(RunOptions.harmless(0, List.of())));

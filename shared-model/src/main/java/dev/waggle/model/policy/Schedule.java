@@ -26,7 +26,7 @@ public record Schedule(String expression, String zone, boolean replaces, Duratio
     return expression.equals(MANUAL);
   }
 
-  /** Its instants after this one, without end. None if it is manual or its zone is unknown. */
+  /** The endless run times after {@code instant}. None if manual, or the zone is unknown. */
   public Stream<Instant> after(Instant instant) {
     Optional<ZoneRules> rules = zoneId().map(ZoneId::getRules);
     if (isManual() || rules.isEmpty()) {
@@ -40,13 +40,13 @@ public record Schedule(String expression, String zone, boolean replaces, Duratio
     return expression.equals(other.expression) && zone.equals(other.zone);
   }
 
-  /** {@code 2027-01-04 03:15 Europe/Berlin}. */
+  /** Formats a time as {@code 2027-01-04 03:15 Europe/Berlin}. */
   public String show(Instant instant) {
     ZoneId shown = zoneId().orElse(ZoneId.of("UTC"));
     return MINUTE.format(instant.atZone(shown)) + " " + shown;
   }
 
-  /** Empty on a manager whose Java is older than the zone's name. */
+  /** Returns empty if this manager's JDK is too old to know the zone. */
   private Optional<ZoneId> zoneId() {
     try {
       return Optional.of(ZoneId.of(zone));

@@ -86,7 +86,7 @@ final class ServiceLabels {
     return stack.isEmpty() ? name : stack + "_" + name;
   }
 
-  /** All or nothing: without its zone a job would run at another time. */
+  /** One invalid cron label voids the schedule, or the job might run at the wrong time. */
   private Optional<Schedule> cron() {
     if (!reader.has(Label.CRON)) {
       Stream.of(Label.CRON_ZONE, Label.CRON_OVERLAP, Label.CRON_LATE)

@@ -59,7 +59,7 @@ final class VolumeLabels {
     return targets;
   }
 
-  /** A service without a named volume can mean only its writable binds. */
+  /** If a service has no named volume, the label can only mean its writable binds. */
   private List<String> impliedBinds() {
     List<LocalData> all = LocalData.of("service", spec.taskTemplateOrEmpty(), 1);
     return all.stream().allMatch(LocalData::isBind)

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the labels say of a service's data, beside {@code pinned}. Needs {@code Feature.LOCAL_DATA}.
+ * A service's data rules other than {@code pinned}. Needs {@code Feature.LOCAL_DATA}.
  *
  * @param overlap whether {@code start-first} may run two tasks of a slot on pinned data
  * @param perNode whether each node's copy is as good as any other
- * @param keepsAnonymous whether a slot hands its anonymous volumes on; empty if no label says so
+ * @param keepsAnonymous whether a slot's next task inherits its anonymous volumes; empty if unset
  * @param sharesAnonymous whether all nodes see those volumes, so that they need no pin
  * @param binds the targets of the binds that are pinned
  */
@@ -38,7 +38,7 @@ public record VolumeRules(
     return !data.isBind() || binds.contains(data.target()) || binds.contains(ALL_BINDS);
   }
 
-  /** The value of the label that lists these targets; all binds, if no list can say them. */
+  /** Returns the label value for these bind targets, or "all" if a list cannot express them. */
   public static String listOf(List<String> targets) {
     String list = String.join(",", targets);
     boolean fits =

@@ -1,4 +1,4 @@
-/** Waggle's own labels: their names, their one parser, and what they ask for. */
+/** Waggle's own labels: their names, their parser, and the policies that they define. */
 @NullMarked
 package dev.waggle.model.policy;
 

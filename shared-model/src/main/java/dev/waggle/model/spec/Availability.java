@@ -3,12 +3,12 @@ package dev.waggle.model.spec;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What the operator lets a node do. */
+/** Whether a node accepts tasks. */
 public enum Availability {
   ACTIVE("active"),
-  /** Takes no new task, keeps what it has. */
+  /** The node gets no new tasks, and keeps its running ones. */
   PAUSE("pause"),
-  /** Takes no task and gives up what it has. */
+  /** The node gets no new tasks, and its running ones are shut down. */
   DRAIN("drain");
 
   private final String apiName;
@@ -17,12 +17,10 @@ public enum Availability {
     this.apiName = apiName;
   }
 
-  /** The word of the API. */
   public String apiName() {
     return apiName;
   }
 
-  /** The constant of an API word, in any case; empty for a word that is not known. */
   public static Optional<Availability> fromApi(String word) {
     return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
   }

@@ -6,7 +6,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the user wants of a config. */
+/** The user-defined part of a config. */
 @RecordBuilder
 public record ConfigSpec(
     Optional<String> name,

@@ -11,7 +11,6 @@ public record Driver(Optional<String> name, Optional<Map<String, String>> option
     options = options.map(Copies::of);
   }
 
-  /** Whether it has a name or an option. */
   public boolean saysSomething() {
     return !name.orElse("").isEmpty() || !options.orElse(Map.of()).isEmpty();
   }

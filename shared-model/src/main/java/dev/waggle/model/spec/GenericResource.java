@@ -2,11 +2,11 @@ package dev.waggle.model.spec;
 
 import java.util.Optional;
 
-/** A resource of a kind that the operator made up; in JSON an object with one key. */
+/** A user-defined resource of a node. In JSON it is an object with one key. */
 public sealed interface GenericResource {
   String resourceKind();
 
-  /** One thing with a name, such as a graphics card. */
+  /** A single named resource, such as a GPU. */
   record NamedResourceSpec(Optional<String> kind, Optional<String> value)
       implements GenericResource {
     @Override
@@ -15,7 +15,7 @@ public sealed interface GenericResource {
     }
   }
 
-  /** A number of things that are all alike. */
+  /** A count of interchangeable resources. */
   record DiscreteResourceSpec(Optional<String> kind, Optional<Long> value)
       implements GenericResource {
     @Override

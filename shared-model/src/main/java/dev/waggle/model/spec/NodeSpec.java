@@ -6,7 +6,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the operator wants of a node. Words are kept as they were sent. */
+/** The user-defined part of a node. Role and availability are stored as they were sent. */
 @RecordBuilder
 public record NodeSpec(
     Optional<String> name,
@@ -23,7 +23,7 @@ public record NodeSpec(
     return labels.orElse(Map.of());
   }
 
-  /** The role that is wanted; a worker unless said otherwise. */
+  /** The desired role; worker by default. */
   public Role wantedRole() {
     return role.flatMap(Role::fromApi).orElse(Role.WORKER);
   }

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes of a secret or config; in JSON base64 text. Its text form never shows them. */
+/** The bytes of a secret or config; base64 in JSON. {@code toString} never shows them. */
 public final class Payload {
   private final byte[] bytes;
 
@@ -17,7 +17,7 @@ public final class Payload {
     return new Payload(bytes.clone());
   }
 
-  /** Takes the array over: nobody may change it any more. */
+  /** Wraps the array without copying. The caller must not change it afterwards. */
   public static Payload owning(byte[] bytes) {
     return new Payload(bytes);
   }
@@ -26,7 +26,7 @@ public final class Payload {
     return bytes.clone();
   }
 
-  /** The bytes without a copy of them all. */
+  /** Streams the bytes without copying the array. */
   public InputStream stream() {
     return new ByteArrayInputStream(bytes);
   }

@@ -3,7 +3,7 @@ package dev.waggle.model.spec;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the user wants of a secret or a config, as far as it is the same. */
+/** The fields that the specs of secrets and configs share. */
 public sealed interface PayloadSpec permits SecretSpec, ConfigSpec {
   String nameOrEmpty();
 

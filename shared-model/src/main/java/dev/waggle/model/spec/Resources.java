@@ -5,7 +5,7 @@ import dev.waggle.model.meta.Extra;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node has or a task reserves: 10^9 per CPU, bytes, other kinds. */
+/** The CPU (10^9 per core), memory and generic resources that a node has or a task reserves. */
 public record Resources(
     Optional<Long> nanoCpus,
     Optional<Long> memoryBytes,
@@ -15,7 +15,6 @@ public record Resources(
     genericResources = genericResources.map(Copies::of);
   }
 
-  /** Nothing. */
   public static final Resources NONE =
       new Resources(Optional.empty(), Optional.empty(), Optional.empty(), Extra.NONE);
 

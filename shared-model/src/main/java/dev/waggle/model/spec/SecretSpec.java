@@ -6,7 +6,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the user wants of a secret. */
+/** The user-defined part of a secret. */
 @RecordBuilder
 public record SecretSpec(
     Optional<String> name,
@@ -30,7 +30,6 @@ public record SecretSpec(
     return labels.orElse(Map.of());
   }
 
-  /** This spec without its bytes. */
   public SecretSpec withoutData() {
     return withData(Optional.empty());
   }

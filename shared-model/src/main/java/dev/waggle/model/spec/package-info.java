@@ -1,3 +1,3 @@
-/** What users ask for, field by field as in the Docker Engine API. */
+/** The specs that users submit, field by field as in the Docker Engine API. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.model.spec;

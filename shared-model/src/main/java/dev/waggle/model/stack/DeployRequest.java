@@ -12,8 +12,8 @@ import java.util.Optional;
  *
  * @param keep files and variables to take from the newest revision, unless they are sent
  * @param dialect by default that of the stack
- * @param check of the plan that the caller has seen
- * @param rules of {@link StackMemory}; by default those of the stack
+ * @param check the checksum of the plan that the caller has seen
+ * @param rules the version of the deploy rules, see {@link StackMemory}; by default the stack's
  */
 @RecordBuilder
 public record DeployRequest(
@@ -43,7 +43,7 @@ public record DeployRequest(
     }
   }
 
-  /** With all options at their defaults. */
+  /** Creates a request with default options. */
   public static DeployRequest of(StackSource source) {
     return new DeployRequest(
         source.compose(),

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Whose reading of a Compose file applies, where the two tools differ. */
+/** Which tool's interpretation of a Compose file applies, where the two differ. */
 public enum Dialect {
   /** {@code docker compose}. */
   COMPOSE,

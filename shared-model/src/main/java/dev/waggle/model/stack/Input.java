@@ -4,7 +4,6 @@ import java.util.Locale;
 
 /** A file or a variable that a stack's files name. */
 public record Input(Kind kind, String name) {
-  /** Where its value comes from. */
   public enum Kind {
     FILE,
     VARIABLE;

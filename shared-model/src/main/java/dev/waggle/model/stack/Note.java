@@ -3,10 +3,10 @@ package dev.waggle.model.stack;
 import java.util.Locale;
 
 /**
- * What a user should know of a stack's files. It never quotes a value.
+ * An error, warning or hint about a stack's files. It never quotes a value.
  *
- * @param file empty if it is about no file
- * @param line from 1; 0 if it is about no line
+ * @param file empty if the note is not about a file
+ * @param line counted from 1; 0 if the note is not about a line
  * @param key the path, such as {@code services.web.build}; may be empty
  */
 public record Note(Level level, String file, int line, String key, String text) {
@@ -29,7 +29,7 @@ public record Note(Level level, String file, int line, String key, String text) 
     return new Note(Level.INFO, "", 0, "", text);
   }
 
-  /** Another note about the same place. */
+  /** Returns a note at the same position, with another level and text. */
   public Note saying(Level other, String words) {
     return new Note(other, file, line, key, words);
   }
@@ -43,7 +43,7 @@ public record Note(Level level, String file, int line, String key, String text) 
     return level == Level.WARNING ? new Note(Level.ERROR, file, line, key, text) : this;
   }
 
-  /** {@code compose.yaml:7: services.web.build: TEXT}. */
+  /** Formats the note as {@code compose.yaml:7: services.web.build: TEXT}. */
   public String located() {
     String place = file.isEmpty() ? "" : file + (line > 0 ? ":" + line : "") + ": ";
     return place + (key.isEmpty() ? "" : key + ": ") + text;

@@ -4,13 +4,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.regex.Pattern;
 
-/** Paths as text, so that the command and the manager agree whatever their systems are. */
+/** Path operations on strings, so that the CLI and the manager agree on any platform. */
 public final class ProjectPaths {
   private static final Pattern WINDOWS = Pattern.compile("[A-Za-z]:[\\\\/]|\\\\\\\\");
 
   private ProjectPaths() {}
 
-  /** Also {@code C:\data} and {@code \\.\pipe\x}. */
+  /** Also recognizes Windows paths: {@code C:\data} and {@code \\.\pipe\x}. */
   public static boolean isAbsolute(String path) {
     return path.startsWith("/") || WINDOWS.matcher(path).lookingAt();
   }
@@ -40,7 +40,7 @@ public final class ProjectPaths {
     return resolve(file, "..");
   }
 
-  /** The way from one absolute path to another. */
+  /** Returns {@code path} relative to {@code directory}. Both must be absolute. */
   public static String relative(String directory, String path) {
     StringBuilder up = new StringBuilder();
     String base = resolve("/", directory);

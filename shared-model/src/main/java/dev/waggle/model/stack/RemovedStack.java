@@ -1,4 +1,4 @@
 package dev.waggle.model.stack;
 
-/** How the files of a stack were read before it was removed. */
+/** The dialect and data settings of a removed stack, kept for its next deploy. */
 public record RemovedStack(String name, Dialect dialect, StackMemory memory) {}

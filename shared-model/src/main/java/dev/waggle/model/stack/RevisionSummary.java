@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * A row of a stack's history.
  *
- * @param by the caller, as the history names callers
+ * @param by the caller, as shown in the history
  * @param target the revision that a rollback returned to
- * @param state an earlier revision that is progressing was replaced before its rollout ended
+ * @param state stays progressing if a newer revision replaced this one during its rollout
  */
 @RecordBuilder
 public record RevisionSummary(
@@ -24,11 +24,11 @@ public record RevisionSummary(
     Rollout state,
     int services)
     implements RevisionSummaryBuilder.With {
-  /** What has made a revision. */
+  /** What created a revision. */
   public enum Origin {
     DEPLOY,
     ROLLBACK,
-    /** A deploy or rollback stored what ran before it, because no revision had that. */
+    /** A snapshot of the running stack before a deploy or rollback, if no revision matched. */
     FOUND;
 
     public String apiName() {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A revision for the editor. One that was found has no files.
+ * A revision's source, for the editor. A revision of origin {@code FOUND} has no files.
  *
  * @param files the Compose files as they were written
  * @param kept the names of all other files and of the variables, for {@link DeployRequest#keep}

@@ -2,13 +2,13 @@ package dev.waggle.model.stack;
 
 import java.util.Locale;
 
-/** How far a stack or a service is on the way to its specs. */
+/** The rollout state of a stack or service. */
 public enum Rollout {
   CONVERGED,
   PROGRESSING,
   FAILED;
 
-  /** So many failures of a slot fail the rollout. */
+  /** The number of failures in one slot that fails the rollout. */
   public static final int ATTEMPTS = 3;
 
   public String apiName() {

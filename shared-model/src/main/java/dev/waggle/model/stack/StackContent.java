@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All objects of a stack at one moment. Networks and external secrets and configs are known by
- * name, so a rollback takes them as they are then. The stack's own are known by id.
+ * A snapshot of a stack's objects. Networks and external secrets and configs are referenced by
+ * name, so a rollback uses their current versions. The stack's own are referenced by id.
  */
 public record StackContent(
     List<ServiceSpec> services, List<NetworkSpec> networks, List<Owned> payloads) {

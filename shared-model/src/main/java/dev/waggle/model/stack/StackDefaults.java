@@ -1,4 +1,4 @@
 package dev.waggle.model.stack;
 
-/** What a deploy under a name takes unless it asks for something else. */
+/** The dialect and rules version that a deploy of a given stack uses by default. */
 public record StackDefaults(Dialect dialect, int rules) {}

@@ -5,7 +5,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Map;
 
 /**
- * What the next deploy must know to find a stack's data. It outlasts the stack, as its volumes do.
+ * Records where a stack's data is, for the next deploy. It outlasts the stack, as volumes do.
  *
  * @param rules {@link #AS_WRITTEN} or {@link #DATA_STAYS}
  * @param directories for the source of each relative bind, the project's directory that it is in

@@ -3,13 +3,13 @@ package dev.waggle.model.stack;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The rule for a stack's name. It begins those of its services, which have 63 characters. */
+/** Validates stack names. They prefix service names, which are limited to 63 characters. */
 public final class StackName {
   private static final Pattern FORM = Pattern.compile("[a-zA-Z0-9][\\w-]{0,60}");
 
   private StackName() {}
 
-  /** Why no stack can have this name. */
+  /** Returns the error if the name is invalid. */
   public static Optional<String> fault(String name) {
     return FORM.matcher(name).matches()
         ? Optional.empty()

@@ -8,9 +8,9 @@ import java.util.Optional;
 /**
  * What a deploy or rollback changes. It holds no value that could be a secret.
  *
- * @param revision the newest one afterwards
+ * @param revision the stack's newest revision after the change
  * @param target the revision that a rollback returns to
- * @param check a request with it is refused if it would do something else
+ * @param check the plan's checksum; a request that carries it is refused if its plan differs
  * @param unchanged how many services stay as they are
  */
 @RecordBuilder
@@ -30,7 +30,7 @@ public record StackPlan(
     CREATE,
     UPDATE,
     REMOVE,
-    /** A job runs with the spec that it has. */
+    /** A job runs again with its unchanged spec. */
     RUN,
     /** A rollout that has failed is tried again. */
     RETRY;
@@ -46,13 +46,13 @@ public record StackPlan(
   public record Change(String type, String name, Action action, List<Field> fields) {}
 
   /**
-   * What becomes of a volume or a bound path.
+   * The plan for one volume or bind-mounted path.
    *
-   * @param node the name of the one to which it is pinned
-   * @param services those of the stack that mount it
+   * @param node the name of the node that it is pinned to
+   * @param services the stack's services that mount it
    */
   public record DataLine(String name, Optional<String> node, List<String> services, String text) {}
 
-  /** Such as {@code Image} or {@code Env.DB_HOST}. It has neither value if they are hidden. */
+  /** A changed field, such as {@code Image} or {@code Env.DB_HOST}. Hidden values are empty. */
   public record Field(String name, Action action, Optional<String> from, Optional<String> to) {}
 }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All that a stack is loaded from. Paths are relative to the project's directory, or absolute.
+ * The inputs of a stack. Paths are relative to the project's directory, or absolute.
  *
  * @param compose the {@code -c} files; if empty, Compose's default names
  * @param envFiles the {@code --env-file} files; if empty, {@code .env}

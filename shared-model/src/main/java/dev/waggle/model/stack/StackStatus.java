@@ -22,7 +22,7 @@ public record StackStatus(
    *
    * @param ready tasks of the current spec that run, or have completed for a job
    * @param text what it waits for or why it has failed; it holds no time, so it changes rarely
-   * @param failedTask id of the task whose error and log say most
+   * @param failedTask id of the task whose error and log best explain the failure
    */
   public record Part(
       String id,
@@ -32,12 +32,10 @@ public record StackStatus(
       long wanted,
       String text,
       Optional<String> failedTask) {
-    /**
-     * Ends the text of a service that counts as failed only because somebody else has changed it.
-     */
+    /** The text's suffix if the service counts as failed only because someone else changed it. */
     public static final String OVERTAKEN = " before the rollout ended";
 
-    /** Ends the text of a service that runs after repeated failures, if no rollout waits for it. */
+    /** The text's suffix if the service runs after repeated failures, outside a rollout. */
     public static final String RUNS_AGAIN = "; it runs again";
   }
 }

@@ -1,4 +1,4 @@
 package dev.waggle.model.stack;
 
-/** The input whose bytes are those of the secret or config with that name in the swarm. */
+/** Records which file or variable supplied the data of the named secret or config. */
 public record Supply(Input input, boolean secret, String name) {}

@@ -1,8 +1,8 @@
 package dev.waggle.model.task;
 
 /**
- * The last output of a health check, which stands at the end of a task's error. It is the
- * application's text, as a log is, so it may hold whatever the task can read.
+ * Handles the last health check output at the end of a task's error. Like a log, it is the
+ * application's text, so it may contain any secret that the task can read.
  */
 public final class CheckOutput {
   private static final String MARK = "; last output: ";
@@ -20,7 +20,7 @@ public final class CheckOutput {
     return mark < 0 ? "" : err.substring(mark + MARK.length());
   }
 
-  /** The error as everybody may read it. */
+  /** Returns the error without the output, which makes it safe to show to viewers. */
   public static String without(String err) {
     int mark = err.indexOf(MARK);
     return mark < 0 ? err : err.substring(0, mark);

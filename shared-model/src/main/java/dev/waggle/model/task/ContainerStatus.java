@@ -3,11 +3,11 @@ package dev.waggle.model.task;
 import java.util.List;
 import java.util.Optional;
 
-/** The container behind a task; the identity is empty until it exists. */
+/** The status of a task's container. The id is empty until the container exists. */
 public record ContainerStatus(
     String containerId, long pid, long exitCode, Optional<Bookkeeping> bookkeeping) {
   /**
-   * What only managers learn. Older versions neither report nor keep it.
+   * Status for managers only. Older versions neither report nor store it.
    *
    * @param volumes the names of the container's volumes that its spec does not name: anonymous ones
    *     and those of its image

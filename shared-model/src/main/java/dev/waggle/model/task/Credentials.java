@@ -3,14 +3,14 @@ package dev.waggle.model.task;
 import dev.waggle.model.meta.Printable;
 import java.util.regex.Pattern;
 
-/** Finds credentials in a foreign program's error by their form, so no spec need name them. */
+/** Redacts credentials from another program's error by pattern, even if no spec has them. */
 public final class Credentials {
-  /** An equals sign and what it assigns. */
+  /** Matches an equals sign and the value after it. */
   public static final String VALUE = "=(?:[^\\s\":]|:(?=\\S))++";
 
   /**
-   * The options of a mount that failed. They may be those of a volume that no spec describes. The
-   * system's reason and the exit code behind them stay.
+   * Matches the options of a failed mount, which may belong to a volume that no spec describes. The
+   * system's error and the exit code after them are kept.
    */
   private static final Pattern MOUNT_DATA =
       Pattern.compile("(?s)(, data: ).*?((?:: [a-z][a-z /]*)?(?:: exit code -?\\d+)?)$");
@@ -21,7 +21,7 @@ public final class Credentials {
 
   private Credentials() {}
 
-  /** The error without mount options, a URL's login, and what is named like a password. */
+  /** The error without mount options, a URL's login, and values of password-like keys. */
   public static String without(String error) {
     return PASSWORD.matcher(withoutUnnamed(error)).replaceAll("$1=" + Printable.MORE);
   }

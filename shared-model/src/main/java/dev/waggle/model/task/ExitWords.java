@@ -2,7 +2,7 @@ package dev.waggle.model.task;
 
 import java.util.regex.Pattern;
 
-/** Why a container ended: as a task's error has it for Docker's API, and as people read it. */
+/** The messages for a container's exit: Docker's task error, and a plainer form for users. */
 public final class ExitWords {
   public static final String UNHEALTHY = "dockerexec: unhealthy container";
   public static final String SHUT_DOWN = "the engine or its machine was shut down";
@@ -21,7 +21,7 @@ public final class ExitWords {
     return "task: non-zero exit (" + status + ")";
   }
 
-  /** A text that may hold a task's error, with the cause first and without Docker's prefixes. */
+  /** Rewrites a task's error within a text: cause first, and without Docker's prefixes. */
   public static String plain(String text) {
     return EXITED
         .matcher(KILLED.matcher(text).replaceFirst(""))

@@ -3,19 +3,19 @@ package dev.waggle.model.task;
 import java.time.Instant;
 
 /**
- * The failures in a row that led to a task. Each task hands them to its successor, because the
- * failed tasks may be reaped at once. Only reports depend on it, so an older manager may drop it.
+ * The consecutive failures that preceded a task. Each task passes them to its successor, because
+ * failed tasks may be reaped at once. Only reports use them, so an older manager may drop them.
  *
- * @param since the leader's wall clock at the first one, for show
- * @param error of the last one, as viewers may read it
- * @param steadyMillis how long the task must run to have recovered
- * @param recovered whether the leader has seen it run for so long
+ * @param since the leader's wall clock at the first failure, for display
+ * @param error the last failure's error, redacted for viewers
+ * @param steadyMillis how long the task must run to count as recovered
+ * @param recovered whether the leader has seen it run that long
  */
 public record Failures(
     long count, Instant since, String error, long steadyMillis, boolean recovered) {
   public static final long SHORTEST_STEADY_MILLIS = 30_000;
 
-  /** A task that has run so long begins a new count when it fails. */
+  /** A task that fails after running this long starts a new count. */
   public static final long LONGEST_STEADY_MILLIS = 600_000;
 
   public static Failures first(Instant at, String error) {

@@ -5,9 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The errors of templated secrets and configs. A template's own error quotes its text, and what its
- * functions returned, which may be another secret. So only the position and a fixed reason are
- * kept. Released agents report the whole error.
+ * Redacts the errors of templated secrets and configs. A template's own error quotes its text, and
+ * what its functions returned, which may be another secret. So only the position and a fixed reason
+ * are kept. Older agents report the whole error.
  */
 public final class PayloadErrors {
   private static final Pattern FAILED =

@@ -2,15 +2,15 @@ package dev.waggle.model.task;
 
 import java.util.List;
 
-/** How the agent and the gate tell a task's container from all others. */
+/** Lets the agent and the gate recognize the containers of tasks. */
 public final class TaskName {
   public static final String LABEL = "com.docker.swarm.task.name";
 
   private TaskName() {}
 
   /**
-   * Whether a container has the name of the task in its label. The label alone says little: {@code
-   * docker commit} copies it into an image, and from there into that image's containers.
+   * Whether a container has the name of the task in its label. The label alone is not enough:
+   * {@code docker commit} copies it into an image, and from there into that image's containers.
    *
    * @param names as the engine gives them, with a leading slash
    */

@@ -3,10 +3,7 @@ package dev.waggle.model.task;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * State of a task, observed or desired, in the order in which it may only grow. The gaps between
- * the numbers are those of the reference system.
- */
+/** A task's observed or desired state. It only moves forward. The numbers are Docker's. */
 public enum TaskState {
   NEW(0, "new"),
   PENDING(64, "pending"),
@@ -36,12 +33,11 @@ public enum TaskState {
     return number;
   }
 
-  /** The word of the API. */
   public String apiName() {
     return apiName;
   }
 
-  /** Whether an observed state is final: nothing runs any more, or nobody knows. */
+  /** Whether an observed state is final: the task has ended or is orphaned. */
   public boolean isTerminal() {
     return isAfter(RUNNING);
   }
@@ -54,7 +50,6 @@ public enum TaskState {
     return number < other.number;
   }
 
-  /** The state of an API word; empty for a word that is not known. */
   public static Optional<TaskState> fromApi(String word) {
     return Arrays.stream(values()).filter(s -> s.apiName.equals(word)).findFirst();
   }

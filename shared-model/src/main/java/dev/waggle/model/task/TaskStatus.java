@@ -4,7 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What was seen of a task; the timestamp is the observer's wall clock, for show. */
+/** A task's observed status. The timestamp is the observer's wall clock, for display only. */
 @RecordBuilder
 public record TaskStatus(
     Instant timestamp,

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Carries out the blocks of a template, and collects the result. */
+/** Executes the blocks of a template, and collects the result. */
 final class Evaluation {
   private final Map<String, List<TemplatePart>> defined;
   private final Work work;
@@ -80,7 +80,7 @@ final class Evaluation {
     return jump;
   }
 
-  /** False if there is nothing to go through. */
+  /** Runs a range loop. Returns false if there was nothing to iterate over. */
   private boolean range(Branch loop, Frame frame, Value over) {
     if (over instanceof Labels labels) {
       for (Map.Entry<String, String> label : labels.labels().entrySet()) {
@@ -108,7 +108,7 @@ final class Evaluation {
     throw frame.fault("range can't iterate over " + Printer.print(List.of(over), work));
   }
 
-  /** False after a {@code break}. */
+  /** Runs one iteration. Returns false after a {@code break}. */
   private boolean turn(Branch loop, Frame frame, Value key, Value element) {
     work.step(0);
     List<String> names = loop.pipeline().targets().names();

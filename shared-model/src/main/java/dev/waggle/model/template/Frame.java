@@ -31,11 +31,11 @@ final class Frame {
   private final Work work;
   private final Variables variables;
 
-  /** Go blames what it has evaluated last. */
+  /** The node evaluated last. As in Go, errors point to it. */
   private Located last = new Dot(0);
 
   /**
-   * @param piped what the command before has given; it is the last argument
+   * @param piped the previous command's result, which is the last argument
    */
   private record Arguments(List<Operand> written, Optional<Value> piped) {
     static final Arguments NONE = new Arguments(List.of(), Optional.empty());
@@ -61,7 +61,7 @@ final class Frame {
     return variables;
   }
 
-  /** The parser takes some that do not exist, such as one in {@code else} from the other branch. */
+  /** The parser accepts some undefined variables, such as one from the other {@code if} branch. */
   Value variable(String name) {
     work.bytes(name.length());
     return variables.get(name).orElseThrow(() -> fault("undefined variable: " + name));
@@ -101,7 +101,7 @@ final class Frame {
   }
 
   /**
-   * @param whole what is blamed if a function fails
+   * @param whole the node that the error points to if a function fails
    */
   private Value operand(Operand operand, Located whole, Arguments given, Value dot) {
     work.step(0);
@@ -213,7 +213,7 @@ final class Frame {
             : "wrong type for value; expected string; got " + value.goType());
   }
 
-  /** No value here is a function. */
+  /** {@code call} always fails, because no value in Docker's context is a function. */
   private static IllegalArgumentException noFunction(Value value, Arguments given) {
     String piped = value instanceof Text text ? text.bytes() : "<" + value.goType() + " Value>";
     String shown = given.written().isEmpty() ? piped : given.written().get(0).shown();
@@ -227,7 +227,7 @@ final class Frame {
     try {
       return new Text(Template.expandBytes(inner.bytes(), scope, work));
     } catch (TemplateException e) {
-      work.bytes(e.text().length()); // each level copies it
+      work.bytes(e.text().length()); // each nesting level copies the message
       throw e.isLimit() ? e : new IllegalArgumentException(Utf8.bytes(e.text()), e);
     }
   }

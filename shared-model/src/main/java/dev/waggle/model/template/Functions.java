@@ -12,12 +12,12 @@ import java.util.Optional;
 final class Functions {
   static final Signature ONE_STRING = new Signature(1, false, 1);
 
-  /** An escaped byte takes at most so many. */
+  /** The maximum length of one escaped byte. */
   static final int ESCAPED_BYTES = 6;
 
   /**
    * @param least how many arguments the function needs
-   * @param strings how many of the first must be strings
+   * @param strings how many leading arguments must be strings
    */
   record Signature(int least, boolean variadic, int strings) {}
 
@@ -36,11 +36,7 @@ final class Functions {
         });
   }
 
-  /**
-   * What the function gives.
-   *
-   * @throws IllegalArgumentException with Go's words for why not
-   */
+  /** Calls a function. Throws {@link IllegalArgumentException} with Go's message on failure. */
   static Value call(String name, List<Value> args, Work work) {
     List<Value> rest = args.subList(Math.min(1, args.size()), args.size());
     return switch (name) {
@@ -49,7 +45,7 @@ final class Functions {
       case "join" -> join(args, work);
       case "len" -> new Whole(length(args.get(0)));
       case "not" -> new Flag(!args.get(0).isTrue());
-      case "and", "or" -> args.get(args.size() - 1); // no earlier one has decided
+      case "and", "or" -> args.get(args.size() - 1); // no short circuit
       case "eq" -> new Flag(Comparisons.isAmong(args.get(0), rest, work));
       case "ne" -> new Flag(!Comparisons.isAmong(args.get(0), rest, work));
       case "lt" -> new Flag(Comparisons.order(args.get(0), args.get(1)) < 0);

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Cuts a template into words, by the rules and with the complaints of Go's lexer. */
+/** Splits a template into tokens, with the rules and error messages of Go's lexer. */
 final class Lexer {
   private static final Set<String> KEYWORDS =
       Set.of(
@@ -34,7 +34,7 @@ final class Lexer {
     this.work = work;
   }
 
-  /** The words as far as there are such; what is wrong before a fault is said before it. */
+  /** A lexical error becomes the last token, so that earlier parse errors are reported first. */
   static List<Token> cut(String input, Work work) {
     work.step(input.length());
     Lexer lexer = new Lexer(input, work);
@@ -107,7 +107,7 @@ final class Lexer {
     at = end + CLOSE.length();
   }
 
-  /** Whether the action ends here; then it is behind us. */
+  /** Consumes the action's closing delimiter, if it comes next. */
   private boolean closes() {
     boolean trims = isSpace(at) && input.startsWith("-" + CLOSE, at + 1);
     if (!trims && !input.startsWith(CLOSE, at)) {

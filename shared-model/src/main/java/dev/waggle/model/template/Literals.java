@@ -8,9 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads Go's strings, characters and numbers. A wrong one is an {@link IllegalArgumentException}.
- */
+/** Parses Go's string, character and number literals, or throws IllegalArgumentException. */
 final class Literals {
   private static final Pattern INTEGER =
       Pattern.compile("([+-]?)(?:(0[xob]|0(?=\\d)))?+([\\da-f]+)");
@@ -142,7 +140,7 @@ final class Literals {
       return Optional.empty();
     }
     long number = Long.parseLong(sign + integer.group(3), radix);
-    // Behind a sign Go takes the hexadecimal digit e for an exponent.
+    // After a sign, Go mistakes the hexadecimal digit e for an exponent.
     return Optional.of(
         !sign.isEmpty() && plain.contains("e") ? new Real((double) number) : new Whole(number));
   }

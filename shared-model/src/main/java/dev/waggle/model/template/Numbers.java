@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/** Formats numbers for {@code printf}. Java's formatter rounds and pads otherwise than Go's. */
+/** Formats numbers for {@code printf}. Java's formatter rounds and pads differently. */
 final class Numbers {
   private static final int DEFAULT_PRECISION = 6;
   private static final int FRACTION_BITS = 52;
@@ -69,7 +69,7 @@ final class Numbers {
         .stripTrailingZeros();
   }
 
-  /** Without a precision it has the fewest digits that give the same number. */
+  /** Formats {@code %g}. Without a precision, uses the fewest digits that round-trip. */
   private static String general(double size, int precision) {
     int digits = Math.max(1, precision);
     while (precision < 0 && Double.parseDouble(rounded(size, digits).toString()) != size) {

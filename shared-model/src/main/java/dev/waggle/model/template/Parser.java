@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads the blocks of one named template, with the complaints of Go's parser. */
+/** Parses the blocks of one named template, with the error messages of Go's parser. */
 final class Parser {
   private final Tokens tokens;
   private final TemplateScope scope;
@@ -25,7 +25,7 @@ final class Parser {
   private int loops;
 
   /**
-   * @param ending the keyword that has ended them; empty at the end of the input
+   * @param ending the keyword that ended the list; empty at the end of the input
    */
   private record Parts(List<TemplatePart> list, String ending) {}
 
@@ -38,7 +38,7 @@ final class Parser {
     this.pipelines = new PipelineParser(tokens, variables, scope.functions().keySet(), work);
   }
 
-  /** All that the input defines, and itself as {@link Template#NAME}. */
+  /** Returns the defined templates by name. The input itself is {@link Template#NAME}. */
   static Map<String, List<TemplatePart>> read(String input, TemplateScope scope, Work work) {
     Parser parser = new Parser(new Tokens(input, work), scope, work, new HashMap<>());
     Parts whole = parser.parts(true);
@@ -113,7 +113,7 @@ final class Parser {
 
   private List<TemplatePart> otherwise(String word) {
     if (tokens.takes(word)) {
-      return List.of(branch(word)); // its end is ours, too
+      return List.of(branch(word)); // "else if" shares the outer {{end}}
     }
     Parts rest = parts(false);
     if (rest.ending().equals("else")) {
@@ -151,7 +151,7 @@ final class Parser {
     define(name, body.list());
   }
 
-  /** A blank definition yields to any other. */
+  /** As in Go, a non-blank definition wins over a blank one. */
   private void define(String name, List<TemplatePart> body) {
     if (isBlank(defined.getOrDefault(name, List.of()))) {
       defined.put(name, body);

@@ -17,11 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Reads pipelines, with the complaints of Go's parser.
- *
- * @param functions those of the scope
- */
+/** Parses pipelines, with Go's error messages. {@code functions} names the scope's functions. */
 record PipelineParser(Tokens tokens, Variables variables, Set<String> functions, Work work) {
   private static final Set<Kind> OPERANDS =
       Set.of(
@@ -60,7 +56,7 @@ record PipelineParser(Tokens tokens, Variables variables, Set<String> functions,
     return operand instanceof Constant || operand instanceof Dot;
   }
 
-  /** Reads {@code $x :=}, {@code $x =} or {@code $key, $value :=}, if that comes. */
+  /** Reads {@code $x :=}, {@code $x =} or {@code $key, $value :=}, if present. */
   private Targets targets(String context) {
     List<String> names = new ArrayList<>();
     String sign = ",";

@@ -1,6 +1,6 @@
 package dev.waggle.model.template;
 
-/** Where something is in a template, as Go says it. */
+/** Formats a position in a template as Go does. */
 final class Position {
   private Position() {}
 
@@ -9,7 +9,7 @@ final class Position {
     return 1 + (int) input.substring(0, index).chars().filter(c -> c == '\n').count();
   }
 
-  /** The line from 1, and the byte in it from 0. */
+  /** Returns {@code LINE:BYTE}. Lines count from 1, bytes from 0. */
   static String of(String input, int index) {
     int begin = input.lastIndexOf('\n', index - 1) + 1;
     return line(input, index) + ":" + (index - begin);

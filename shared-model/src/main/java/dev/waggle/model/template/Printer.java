@@ -20,10 +20,10 @@ import java.util.stream.Collectors;
 record Printer(StringBuilder out, Work work) {
   private static final String FLOAT_VERBS = "vbeEfFgGxX";
 
-  /** The exact digits of a float cost as much as copying so many bytes. */
+  /** The cost of formatting a float, as a number of copied bytes. */
   private static final int FLOAT_COST = 16_000;
 
-  /** With a space between two neighbours of which neither is a string. */
+  /** Like Go's {@code Sprint}: adds a space between two operands if neither is a string. */
   static String print(List<Value> args, Work work) {
     Printer printer = new Printer(new StringBuilder(), work);
     for (int i = 0; i < args.size(); i++) {
@@ -81,7 +81,7 @@ record Printer(StringBuilder out, Work work) {
     }
   }
 
-  /** What {@code %v} stands for, but with the usual meaning of the flags. */
+  /** The verb that {@code %v} means for this value, under which flags have their usual effect. */
   private static char usualLetter(Value value) {
     if (value instanceof Real || value instanceof Complex) {
       return 'g';
@@ -89,7 +89,7 @@ record Printer(StringBuilder out, Work work) {
     return value instanceof Whole ? 'd' : value instanceof Flag ? 't' : 's';
   }
 
-  /** Such as {@code int=1}. */
+  /** Prints type and value, such as {@code int=1}. */
   void typed(Value value, Verb verb) {
     put(value.goType());
     if (!(value instanceof Nil)) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads the format of {@code printf}. As in Go, a mistake is no error but a mark in the result. */
+/** Implements {@code printf}. As in Go, a bad format leaves a marker in the result. */
 final class Printf {
   private static final int LARGEST = 1_000_000;
   private static final Pattern INDEX = Pattern.compile("\\d{1,7}");
@@ -99,7 +99,7 @@ final class Printf {
             letter == Utf8.INVALID ? 0xfffd : letter));
   }
 
-  /** Reads {@code [n]}, which chooses the next argument; false if no such thing comes. */
+  /** Reads {@code [n]}, which chooses the next argument; false if there is none. */
   private boolean index() {
     if (!takes("[")) {
       return false;
@@ -129,7 +129,7 @@ final class Printf {
     return Optional.empty();
   }
 
-  /** One that is too large ends the format. */
+  /** Reads a width or precision. A number that is too large ends the format. */
   private int number() {
     int number = 0;
     while (takes("0123456789")) {

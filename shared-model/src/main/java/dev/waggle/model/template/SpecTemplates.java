@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The templates of a container's spec: values of its environment, sources, targets, volume labels
- * and volume driver options of its mounts, its hostname. Nothing else is one.
+ * Expands the templates of a container spec. Only these fields can have them: environment values,
+ * the hostname, and the sources, targets, volume labels and driver options of mounts.
  */
 public final class SpecTemplates {
   private static final String MOUNTS = "expanding mounts failed: ";
@@ -30,7 +30,7 @@ public final class SpecTemplates {
     return texts(container).anyMatch(Template::isNeeded);
   }
 
-  /** All that may hold a template. */
+  /** The texts that may hold a template. */
   public static Stream<String> texts(ContainerSpec container) {
     return Stream.concat(
         Stream.concat(container.env().orElse(List.of()).stream(), container.hostname().stream()),
@@ -40,13 +40,13 @@ public final class SpecTemplates {
   /**
    * The spec with its templates expanded.
    *
-   * @throws TemplateException with Docker's words for the first that cannot be
+   * @throws TemplateException with Docker's message for the first template that fails
    */
   public static ContainerSpec expanded(ContainerSpec container, TemplateScope scope) {
     return new SpecTemplates(scope).all(container);
   }
 
-  /** The steps that its templates take, up to the first that fails. */
+  /** Counts the steps that the spec's templates take, up to the first failure. */
   public static long steps(ContainerSpec container, TemplateScope scope) {
     SpecTemplates templates = new SpecTemplates(scope);
     try {

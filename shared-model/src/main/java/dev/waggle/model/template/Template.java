@@ -2,16 +2,16 @@ package dev.waggle.model.template;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** Go's text/template as a swarm has it. Each expansion may throw a {@link TemplateException}. */
+/** Go's text/template, as Swarm uses it. Expansion may throw a {@link TemplateException}. */
 public final class Template {
-  /** What Docker calls each of them in messages. */
+  /** The template name in Docker's error messages. */
   static final String NAME = "expansion";
 
   private static final int MOST_NAME_STEPS = 5_000;
 
   private Template() {}
 
-  /** Whether the text stands for something else than itself. */
+  /** Whether the text contains a template action. */
   public static boolean isNeeded(String text) {
     return text.contains("{{");
   }

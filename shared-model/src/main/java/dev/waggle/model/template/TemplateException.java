@@ -1,6 +1,6 @@
 package dev.waggle.model.template;
 
-/** A template cannot be read or carried out. The message is that of Go's text/template. */
+/** A template cannot be parsed or executed. The message is that of Go's text/template. */
 public final class TemplateException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final String PREFIX = "template: " + Template.NAME + ":";
@@ -27,7 +27,7 @@ public final class TemplateException extends RuntimeException {
     return limit;
   }
 
-  /** The same with words in front that say where. */
+  /** Returns a copy whose message has a prefix that names the failing field. */
   TemplateException behind(String words) {
     return new TemplateException(words + text(), limit);
   }

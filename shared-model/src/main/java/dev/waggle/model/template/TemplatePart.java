@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
 
-/** A part of a template that was read. */
+/** A node of a parsed template. */
 sealed interface TemplatePart {
-  /** What an error can point to. */
+  /** A node that an error message can point to. */
   sealed interface Located {
-    /** Where Go says that it is. */
+    /** The byte offset that Go reports for this node. */
     int at();
 
     String shown();
@@ -39,21 +39,20 @@ sealed interface TemplatePart {
     }
   }
 
-  /** The variables that take a pipeline's value, if any; they are new ones if it declares them. */
+  /** The variables that receive a pipeline's value, by declaration or by assignment. */
   record Targets(List<String> names, boolean declares) {
     String shown() {
       return names.isEmpty() ? "" : String.join(", ", names) + (declares ? " := " : " = ");
     }
   }
 
-  /** What a command is made of. */
   sealed interface Operand extends Located {
     default String shownInside() {
       return this instanceof Pipeline ? "(" + shown() + ")" : shown();
     }
   }
 
-  /** Commands, each given what the one before it gave. As an operand it is in parentheses. */
+  /** Commands that each receive the previous one's result. In parentheses, it is an operand. */
   record Pipeline(Targets targets, List<Command> commands, int at) implements Operand {
     @Override
     public String shown() {
@@ -77,7 +76,7 @@ sealed interface TemplatePart {
     }
   }
 
-  /** Fields of the dot, of a variable, or of what a function or pipeline gives. */
+  /** A field chain on the dot, a variable, or the result of a function or pipeline. */
   record Fields(Operand owner, List<String> names, int at) implements Operand {
     @Override
     public String shown() {

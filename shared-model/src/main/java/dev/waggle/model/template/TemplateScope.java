@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What a template can name of its task.
+ * The data that a task's templates can refer to.
  *
- * @param functions further ones, of one text each
+ * @param functions additional functions, each with one string argument
  */
 public record TemplateScope(
     ServiceNames service,
@@ -30,14 +30,14 @@ public record TemplateScope(
   /** {@code .Node}. */
   public record NodeNames(String id, String hostname, String os, String architecture) {}
 
-  /** {@code .Task}; the slot is a number, or where there is none the node. */
+  /** {@code .Task}. The slot is a number, or the node's id for a task without a slot. */
   public record TaskNames(String id, String name, String slot) {}
 
   public TemplateScope {
     functions = Map.copyOf(functions);
   }
 
-  /** The same for the bytes of a secret or config, which may name others. */
+  /** Returns the scope of a templated secret or config, which has three more functions. */
   public TemplateScope withFunctions(
       Function<String, byte[]> secret,
       Function<String, byte[]> config,

@@ -1,6 +1,6 @@
 package dev.waggle.model.template;
 
-/** A word of a template, as Go's lexer cuts it; {@code at} is where it begins. */
+/** A template token, as Go's lexer defines it. {@code at} is its start offset. */
 record Token(Kind kind, String text, int at) {
   enum Kind {
     TEXT,
@@ -21,14 +21,14 @@ record Token(Kind kind, String text, int at) {
     LEFT_PAREN,
     RIGHT_PAREN,
     OTHER,
-    /** What comes cannot be cut into words. It is the last one, and its text says why. */
+    /** A lexical error. It is the last token, and its text is the message. */
     FAULT,
     END
   }
 
   private static final int SHOWN = 10;
 
-  /** As Go's parser shows an unexpected one. */
+  /** Formats the token as Go's parser does in errors. */
   String shown() {
     if (kind == Kind.END) {
       return "EOF";

@@ -4,13 +4,13 @@ import dev.waggle.model.template.Token.Kind;
 import java.util.List;
 import java.util.function.Function;
 
-/** The words of a template and the place up to which they are read. */
+/** A cursor over the tokens of a template. */
 final class Tokens {
   private final String input;
   private final List<Token> tokens;
   private int next;
 
-  /** Where the action began that is being read; negative between actions. */
+  /** The start offset of the current action; negative between actions. */
   private int action = -1;
 
   Tokens(String input, Work work) {
@@ -22,7 +22,7 @@ final class Tokens {
     return tokens.get(Math.min(next, tokens.size() - 1));
   }
 
-  /** Skips spaces, and shows what follows. */
+  /** Skips spaces, and returns the next token without consuming it. */
   Token peekWord() {
     while (peek().kind() == Kind.SPACE) {
       next++;
@@ -30,7 +30,7 @@ final class Tokens {
     return peek();
   }
 
-  /** Shows what follows the next word, which must not be the last. */
+  /** Returns the non-space token after the next one, which must not be the last. */
   Token peekSecondWord() {
     Token second = tokens.get(next + 1);
     return second.kind() == Kind.SPACE ? tokens.get(next + 2) : second;
@@ -52,7 +52,7 @@ final class Tokens {
     return take();
   }
 
-  /** Takes the keyword, if it comes. */
+  /** Consumes the keyword, if it comes next. */
   boolean takes(String keyword) {
     boolean comes = peekWord().kind() == Kind.KEYWORD && peek().text().equals(keyword);
     if (comes) {
@@ -61,7 +61,7 @@ final class Tokens {
     return comes;
   }
 
-  /** The complaint about the next word. */
+  /** Returns the error for an unexpected next token. */
   TemplateException unexpected(String context) {
     Token token = peek();
     int line = Position.line(input, token.at());
@@ -81,12 +81,12 @@ final class Tokens {
     return TemplateException.invalid(line + ": " + what);
   }
 
-  /** A complaint at the word that was taken last. */
+  /** Returns an error at the last consumed token. */
   TemplateException fault(String what) {
     return TemplateException.invalid(Position.line(input, tokens.get(next - 1).at()) + ": " + what);
   }
 
-  /** Reads a literal that was just taken. */
+  /** Parses a literal that was just consumed. */
   <T> T literal(Token token, Function<String, T> reader) {
     try {
       return reader.apply(token.text());

@@ -50,7 +50,7 @@ final class Utf8 {
     return isRune(rune) && length(rune) == length ? rune : INVALID;
   }
 
-  /** Where the code point ends that begins at the index. */
+  /** Returns the index after the code point that starts at {@code index}. */
   static int after(String bytes, int index) {
     return index + length(runeAt(bytes, index));
   }

@@ -4,23 +4,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a part of a template stands for. */
+/** A Go value in the evaluation of a template. */
 sealed interface Value {
   /** {@code nil}, and the data of a template that is called without any. */
   Value NIL = new Nil();
 
-  /** Go's name of its type. */
   String goType();
 
-  /** Whether a condition takes it as true: whether it is not empty. */
+  /** Whether the value counts as true in a condition, which means that it is not empty. */
   boolean isTrue();
 
-  /** What it points to, if it is a pointer. */
+  /** Dereferences a pointer. Any other value returns itself. */
   default Value target() {
     return this;
   }
 
-  /** What an action prints for it. */
+  /** The value that an action prints. */
   default Value shown() {
     return this instanceof Nil ? new Text("<no value>") : target();
   }
@@ -106,7 +105,7 @@ sealed interface Value {
     }
   }
 
-  /** Labels, sorted by key. They are text until a template reads them. */
+  /** Labels, sorted by key. They are converted to byte strings only when read. */
   record Labels(Map<String, String> labels) implements Value {
     Optional<Text> get(String key, Work work) {
       Optional<String> label = Optional.ofNullable(labels.get(Utf8.text(key)));

@@ -8,10 +8,10 @@ import java.util.Optional;
 
 /** The variables that are in scope. */
 final class Variables {
-  /** In the order of their declaration. */
+  /** The names, in order of declaration. */
   private final Deque<String> names = new ArrayDeque<>();
 
-  /** For each name, the innermost first. */
+  /** The values of each name, innermost scope first. */
   private final Map<String, Deque<Value>> values = new HashMap<>();
 
   Variables(Value root) {
@@ -27,7 +27,7 @@ final class Variables {
     return Optional.ofNullable(valuesOf(name).peek());
   }
 
-  /** Changes one that is in scope. */
+  /** Assigns to a variable, which must be in scope. */
   void set(String name, Value value) {
     valuesOf(name).pop();
     valuesOf(name).push(value);
@@ -37,7 +37,7 @@ final class Variables {
     return values.computeIfAbsent(name, any -> new ArrayDeque<>(1));
   }
 
-  /** What {@link #leave} takes to forget all that is declared from now on. */
+  /** Opens a scope. Pass the result to {@link #leave} to drop the scope's variables. */
   int enter() {
     return names.size();
   }

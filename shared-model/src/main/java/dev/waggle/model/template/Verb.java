@@ -27,7 +27,7 @@ record Verb(String flags, int width, int precision, int letter) {
     return letters.indexOf(letter) >= 0;
   }
 
-  /** Another verb with the flags that are in effect, and more. */
+  /** Returns a verb with another letter, the flags in effect, and {@code more} flags. */
   Verb as(int other, String more) {
     return new Verb(
         (letter == 'v' ? flags.replace("#", "").replace("+", "") : flags) + more,

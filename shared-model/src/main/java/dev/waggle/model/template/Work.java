@@ -1,8 +1,6 @@
 package dev.waggle.model.template;
 
-/**
- * Bounds what the templates of one spec or payload do: with loops they could hold up the leader.
- */
+/** Limits the work of one spec's or payload's templates, whose loops could stall the leader. */
 final class Work {
   static final int MOST_STEPS = 500_000;
 
@@ -14,10 +12,10 @@ final class Work {
 
   private static final int BYTES_PER_STEP = 32;
 
-  /** Takes less than half of a thread's stack of 512 KB. */
+  /** This depth uses less than half of a 512 KB thread stack. */
   private static final int MOST_DEPTH = 120;
 
-  /** More than any container can be given. */
+  /** The limit on a result, which is more than any container can be given. */
   private static final int MOST_BYTES = 4 << 20;
 
   private long left;
@@ -27,7 +25,7 @@ final class Work {
     left = (long) steps * BYTES_PER_STEP;
   }
 
-  /** Counts a step that goes through so many bytes. */
+  /** Charges one step that processes {@code bytes} bytes. */
   void step(long bytes) {
     bytes(BYTES_PER_STEP + bytes);
   }
@@ -54,7 +52,6 @@ final class Work {
     depth -= levels;
   }
 
-  /** Appends to a result. */
   void append(StringBuilder out, String bytes) {
     bytes(bytes.length());
     if (out.length() + bytes.length() > MOST_BYTES) {

@@ -1,7 +1,7 @@
 /**
- * Texts with actions in double braces, as services and templated secrets have them.
+ * Go templates, as used in service specs and in templated secrets and configs.
  *
- * <p>A string of Go is any sequence of bytes. So inside this package a {@code String} is a byte
+ * <p>A Go string is any sequence of bytes. So inside this package a {@code String} is a byte
  * string, with one char for each byte. The public methods convert.
  */
 @NullMarked

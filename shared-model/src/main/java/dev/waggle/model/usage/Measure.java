@@ -7,7 +7,7 @@ import dev.waggle.model.spec.service.TaskSpec;
 import java.util.Locale;
 import java.util.OptionalLong;
 
-/** The two things that are measured, reserved and limited. */
+/** The two resources that are measured, reserved and limited. */
 public enum Measure {
   CPU,
   MEMORY;
@@ -23,12 +23,12 @@ public enum Measure {
     return this == CPU ? resources.nanoCpusOrZero() : resources.memoryBytesOrZero();
   }
 
-  /** 0 for none. */
+  /** The task's reservation, or 0 if it has none. */
   public long reservation(TaskSpec task) {
     return of(task.reservations());
   }
 
-  /** 0 for none. */
+  /** The task's limit, or 0 if it has none. */
   public long limit(TaskSpec task) {
     return task.resources()
         .flatMap(ResourceRequirements::limits)
@@ -36,12 +36,12 @@ public enum Measure {
         .orElse(0L);
   }
 
-  /** What 100 % is for the task: its reservation, else its limit, else 0. */
+  /** The base of percentages: the task's reservation, else its limit, else 0. */
   public long share(TaskSpec task) {
     return reservation(task) > 0 ? reservation(task) : limit(task);
   }
 
-  /** As in {@code --limit-cpu}. */
+  /** The name in CLI options, as in {@code --limit-cpu}. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

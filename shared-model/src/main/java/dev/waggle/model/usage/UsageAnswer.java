@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What services, nodes and tasks use. Each list begins with the largest user. */
+/** The resource usage of services, nodes and tasks. Each list has the highest usage first. */
 public record UsageAnswer(
     Instant at,
     List<ServiceUsage> services,
@@ -15,10 +15,10 @@ public record UsageAnswer(
     int moreTasks) {
 
   /**
-   * The sums of its running tasks.
+   * The total usage of a service's running tasks.
    *
-   * @param measured how many of them have figures: the sums lack the others
-   * @param autoscale its range, such as {@code 2-10}
+   * @param measured how many tasks have samples; the totals omit the others
+   * @param autoscale the autoscaling range, such as {@code 2-10}
    */
   public record ServiceUsage(
       String id,
@@ -32,10 +32,10 @@ public record UsageAnswer(
       Optional<UsageChart> chart) {}
 
   /**
-   * The whole machine.
+   * The usage of a node's whole machine.
    *
-   * @param ofTasks the part of it that the swarm's tasks use
-   * @param missing why the node has no figures
+   * @param ofTasks the part that the swarm's tasks use
+   * @param missing why the node has no samples
    */
   public record NodeUsage(
       String id,

@@ -5,17 +5,13 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The last hour, as far as this leader has seen it.
+ * The usage of the last hour, as far as the current leader has sampled it.
  *
  * @param points oldest first. A step without a point, or without a figure, is a gap
  * @param marks oldest first
  */
 public record UsageChart(long stepSeconds, List<ChartPoint> points, List<ChartMark> marks) {
-  /**
-   * The mean of one step.
-   *
-   * @param tasks how many were measured
-   */
+  /** The mean usage during one step, and how many tasks were measured. */
   public record ChartPoint(
       Instant at, OptionalLong nanoCpus, OptionalLong memoryBytes, int tasks) {}
 

@@ -5,8 +5,8 @@ import java.util.OptionalLong;
 /**
  * Processor use in billionths of a processor, or memory in bytes.
  *
- * @param used empty if there is no figure of the last 30 s
- * @param reserved by the running tasks; empty if they reserve nothing
- * @param limit of the running tasks, empty if one has none; of a node, its machine's size
+ * @param used empty if there is no sample from the last 30 s
+ * @param reserved the total reservation of the running tasks; empty if there is none
+ * @param limit their total limit, empty if a task has none; for a node, the machine's capacity
  */
 public record UsageFigure(OptionalLong used, OptionalLong reserved, OptionalLong limit) {}

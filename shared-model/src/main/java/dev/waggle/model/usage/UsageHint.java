@@ -1,7 +1,7 @@
 package dev.waggle.model.usage;
 
 /**
- * A reservation or limit that does not fit the use.
+ * A suggestion to change a reservation or limit that does not match the actual usage.
  *
  * @param option of {@code docker service update}, such as {@code --reserve-memory}
  * @param value to type after it, such as {@code 192M} or {@code 0.25}

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One sample of a node. A single heartbeat carries it, and it never enters the log.
+ * One usage sample of a node. It is sent in a single heartbeat, and never enters the Raft log.
  *
- * @param machine all of it, with what the swarm did not start
- * @param size of the machine. The node may offer only a share of it
- * @param tasks the running ones that could be measured
+ * @param machine the whole machine's usage, including processes outside the swarm
+ * @param size the machine's capacity. The node may offer only a part of it
+ * @param tasks the running tasks that could be measured
  */
 public record UsageReport(Use machine, Use size, Optional<DiskUse> disk, Map<TaskId, Use> tasks) {
   public static final Duration PERIOD = Duration.ofSeconds(10);
 
-  /** So that a heartbeat stays below the size that all managers take. */
+  /** Keeps a heartbeat below the size limit of all manager versions. */
   public static final int MOST_TASKS = 1_500;
 
   public UsageReport {

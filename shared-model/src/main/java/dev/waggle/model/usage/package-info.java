@@ -1,4 +1,4 @@
-/** What tasks and machines use: as agents report it, and as the API answers it. */
+/** The resource usage of tasks and machines, as agents report it and the API returns it. */
 @NullMarked
 package dev.waggle.model.usage;
 

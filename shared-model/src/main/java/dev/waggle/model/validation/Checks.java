@@ -3,7 +3,7 @@ package dev.waggle.model.validation;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Checks one after the other; the first fault ends them. */
+/** Runs validation checks in order, and stops at the first violation. */
 final class Checks {
   private Checks() {}
 

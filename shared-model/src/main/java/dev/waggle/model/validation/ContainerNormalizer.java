@@ -77,8 +77,8 @@ final class ContainerNormalizer {
   }
 
   /**
-   * They are left out when they say nothing, and a flag without propagation gets the engine's
-   * default. Docker drops all flags but {@code NonRecursive}.
+   * Empty bind options are omitted, and a flag without propagation gets the engine's default.
+   * Docker drops all flags but {@code NonRecursive}.
    */
   private static Optional<BindOptions> bind(BindOptions sent) {
     BindOptions kept =

@@ -26,11 +26,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Faults that the store finds in the container part of a service. */
+/** SwarmKit's validation rules for a container spec. */
 final class ContainerRules {
   private static final Duration LEAST_HEALTH_TIME = Duration.ofMillis(1);
 
-  /** Whom Docker tries templates on; he has no labels. */
+  /** The dummy task with which Docker validates templates. Its service has no labels. */
   private static final TemplateScope ANYBODY =
       new TemplateScope(
           new ServiceNames("serviceid", "servicename", Map.of()),
@@ -40,7 +40,7 @@ final class ContainerRules {
 
   private ContainerRules() {}
 
-  /** The use of secrets and configs. */
+  /** Validates the references to secrets and configs. */
   static Optional<Violation> references(ContainerSpec container) {
     return first(
         () -> secrets(container.secretsOrEmpty()),
@@ -48,7 +48,7 @@ final class ContainerRules {
         () -> credentials(container));
   }
 
-  /** Image, mounts and health check, as they are when templates are expanded. */
+  /** Validates image, mounts and health check, after expanding templates. */
   static Optional<Violation> container(ContainerSpec sent) {
     ContainerSpec container;
     try {

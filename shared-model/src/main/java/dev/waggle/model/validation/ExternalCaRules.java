@@ -8,7 +8,7 @@ import java.net.URISyntaxException;
 import java.util.List;
 import java.util.Optional;
 
-/** The form and the limits of {@code CAConfig.ExternalCAs}. */
+/** Validates {@code CAConfig.ExternalCAs}. */
 final class ExternalCaRules {
   private static final int MOST = 10;
   private static final int LONGEST = 16_000;
@@ -35,7 +35,7 @@ final class ExternalCaRules {
       return Optional.of(
           "the certificate of an external CA is public: remove the private key from it");
     }
-    // The message does not repeat it, because it may hold a password.
+    // The message does not quote the URL, because it may hold a password.
     return isUrl(ca.url().orElse(""))
         ? Optional.empty()
         : Optional.of(

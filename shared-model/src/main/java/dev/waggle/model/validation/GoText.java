@@ -2,7 +2,7 @@ package dev.waggle.model.validation;
 
 import java.math.BigDecimal;
 
-/** Values as Go's formatter prints them into Docker's texts. */
+/** Formats values as Go does, for Docker's error messages. */
 public final class GoText {
   private static final int LEAST_EXPONENT = -4;
   private static final int LARGEST_EXPONENT = 21;

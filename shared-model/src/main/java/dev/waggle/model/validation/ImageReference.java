@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The form of an image's name: {@code [domain[:port]/]path[:tag][@digest]}. */
+/** Parses image references: {@code [domain[:port]/]path[:tag][@digest]}. */
 public final class ImageReference {
   private static final String DOMAIN_PART = "(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])";
   private static final String DOMAIN =
@@ -39,7 +39,6 @@ public final class ImageReference {
         || WHOLE.matcher(HUB + "/" + text).matches();
   }
 
-  /** The first part is a domain only if it has a dot, a port, an upper-case letter or is known. */
   private static boolean isDomain(String first) {
     return first.indexOf('.') >= 0
         || first.indexOf(':') >= 0
@@ -68,7 +67,7 @@ public final class ImageReference {
     return Optional.of(domain + "/" + path);
   }
 
-  /** As the docker command sends it: without Docker Hub's prefix, and with a tag or digest. */
+  /** The form that the docker CLI sends: without Docker Hub's prefix, with a tag or digest. */
   public static String familiar(String text) {
     String version =
         tag(text).map(tag -> ":" + tag).orElse("") + text.substring(withoutDigest(text).length());
@@ -85,7 +84,7 @@ public final class ImageReference {
         : Optional.of("latest").filter(any -> !hasDigest(text));
   }
 
-  /** The same text for all spellings of a name or an id. A tag beside a digest means nothing. */
+  /** Returns one key for all spellings of a name or id. A tag next to a digest is ignored. */
   public static String key(String text) {
     Matcher id = ID.matcher(text);
     if (id.matches()) {

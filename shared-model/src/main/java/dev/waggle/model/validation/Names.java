@@ -16,7 +16,7 @@ final class Names {
 
   private Names() {}
 
-  /** Of services and networks. */
+  /** Validates the name of a service or network. */
   static Optional<Violation> dns(String name) {
     return first(
         () -> when(name.isEmpty(), () -> invalid("meta: name must be provided")),
@@ -27,7 +27,7 @@ final class Names {
                 () -> invalid("name must be " + DNS_LENGTH + " characters or fewer")));
   }
 
-  /** Of secrets and configs. */
+  /** Validates the name of a secret or config. */
   static Optional<Violation> file(String name) {
     return first(
         () -> when(name.isEmpty(), () -> invalid("name must be provided")),

@@ -41,7 +41,7 @@ public final class OlderApi {
     return new OlderApi(minor).service(sent, minor < SECCOMP_AND_TASK_NETWORKS);
   }
 
-  /** The spec of a request without a version: all fields count, the networks at the top too. */
+  /** Reads an unversioned request: all fields apply, including the top-level networks. */
   public static ServiceSpec unversioned(ServiceSpec sent) {
     return new OlderApi(Integer.MAX_VALUE).service(sent, true);
   }
@@ -63,7 +63,7 @@ public final class OlderApi {
         sent.extra());
   }
 
-  /** The spec as an answer of that version shows it: 1.24 has the networks at the top as well. */
+  /** The spec as an answer of that version shows it: 1.24 has top-level networks, too. */
   public static ServiceSpec answer(ServiceSpec stored, int minor) {
     return minor > ONLY_TOP_LEVEL_NETWORKS
         ? stored
@@ -105,7 +105,7 @@ public final class OlderApi {
     return minor < JOBS_AND_CAPABILITIES && sent.isJob() ? ServiceMode.Replicated.ONE : sent;
   }
 
-  /** Networks at the top of a service count where newer versions no longer look. */
+  /** Moves the deprecated top-level networks into a task template that has none. */
   private TaskSpec task(ServiceSpec service, TaskSpec sent, boolean topNetworks) {
     boolean top = topNetworks && sent.networksOrEmpty().isEmpty();
     return new TaskSpec(

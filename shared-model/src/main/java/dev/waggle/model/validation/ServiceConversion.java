@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Faults that the engine finds while it translates a service for the store: words not known. */
+/** The errors of Docker's conversion of a service for SwarmKit, such as unknown enum values. */
 final class ServiceConversion {
   private static final Set<String> PROPAGATIONS =
       Set.of("private", "rprivate", "shared", "rshared", "slave", "rslave");

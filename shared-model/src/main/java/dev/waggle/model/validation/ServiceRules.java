@@ -23,12 +23,12 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Faults that the store finds in a service. */
+/** SwarmKit's validation rules for a service spec. */
 final class ServiceRules {
   private static final long LEAST_NANO_CPUS = 1_000_000;
   private static final double NANOS = 1e9;
 
-  /** So many tasks of one service; of more no manager could hold the state. */
+  /** The limit on one service's tasks. No manager could hold the state of more. */
   static final long MOST_TASKS = 100_000;
 
   private static final long LEAST_MEMORY = 4 * 1024 * 1024;
@@ -48,9 +48,7 @@ final class ServiceRules {
         () -> spec.endpointSpec().flatMap(ServiceRules::endpoint));
   }
 
-  /**
-   * Docker takes any number and fills its store; here a slip of the finger stops nobody's swarm.
-   */
+  /** Docker accepts any number. Waggle has a limit, so that a typo cannot bring down a swarm. */
   private static Optional<Violation> tasks(ServiceMode mode) {
     if (mode instanceof ServiceMode.ReplicatedJob job) {
       return first(
@@ -122,7 +120,7 @@ final class ServiceRules {
         () -> invalid("TaskSpec: " + what + " cannot be negative"));
   }
 
-  /** The reference system lets this error through without a code. */
+  /** Docker returns this error without a gRPC code. */
   private static Optional<Violation> placement(Placement placement) {
     return placement.constraintsOrEmpty().stream()
         .map(ConstraintParser::fault)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Fields that the reference system leaves out when they are empty. */
+/** Drops empty values, as Docker's {@code omitempty} fields do. */
 final class Sparse {
   private Sparse() {}
 

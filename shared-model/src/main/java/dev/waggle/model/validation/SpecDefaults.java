@@ -13,7 +13,7 @@ import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.spec.service.UpdateOrder;
 import java.util.Optional;
 
-/** What holds where a stored spec says nothing, filled in for {@code insertDefaults=true}. */
+/** Fills in the defaults of a stored spec, for {@code insertDefaults=true}. */
 public final class SpecDefaults {
   private static final ResourceRequirements NO_RESOURCES =
       new ResourceRequirements(
@@ -28,7 +28,6 @@ public final class SpecDefaults {
 
   private SpecDefaults() {}
 
-  /** The spec with its defaults; what it says itself stays. */
   public static ServiceSpec service(ServiceSpec stored) {
     return stored
         .withTaskTemplate(task(stored.taskTemplateOrEmpty()))
@@ -36,7 +35,6 @@ public final class SpecDefaults {
         .withRollbackConfig(update(stored.rollbackConfig().orElse(UPDATE)));
   }
 
-  /** The same for a task template alone. */
   public static TaskSpec task(TaskSpec stored) {
     TaskSpec filled =
         stored

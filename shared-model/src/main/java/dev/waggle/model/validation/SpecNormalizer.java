@@ -25,16 +25,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What is stored of a spec that was sent: the same with exactly the changes that the reference
- * system makes, since clients compare. Expects a spec in which {@link SpecValidator} found no
- * fault. Names of networks are not resolved here.
+ * Normalizes a submitted spec for storage, with exactly the changes that Docker makes, because
+ * clients compare specs. The spec must have passed {@link SpecValidator}. Network names are not
+ * resolved here.
  */
 public final class SpecNormalizer {
   private static final String RUNTIME = "container";
 
   private SpecNormalizer() {}
 
-  /** A service; {@code madeUpName} is asked only if the spec has no name. */
+  /** Normalizes a service. Calls {@code madeUpName} only if the spec has no name. */
   public static ServiceSpec service(ServiceSpec sent, Supplier<String> madeUpName) {
     return new ServiceSpec(
         Optional.of(Sparse.text(sent.name()).orElseGet(madeUpName)),
@@ -48,7 +48,7 @@ public final class SpecNormalizer {
         sent.extra());
   }
 
-  /** A node; the words in lower case. */
+  /** Normalizes a node. Role and availability become lower case. */
   public static NodeSpec node(NodeSpec sent) {
     return new NodeSpec(
         Sparse.text(sent.name()),
@@ -160,7 +160,7 @@ public final class SpecNormalizer {
     return new Driver(Sparse.text(sent.name()), options, sent.extra());
   }
 
-  /** Once the object is there, a missing parallelism is 0: all at once. */
+  /** In an update config that is present, a missing parallelism means 0: all at once. */
   private static UpdateConfig update(UpdateConfig sent) {
     return new UpdateConfig(
         Optional.of(sent.parallelismOrZero()),

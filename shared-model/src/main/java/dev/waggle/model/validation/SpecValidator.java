@@ -20,14 +20,13 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Says the first fault of a spec that a client sent, in Docker's order and words. Only the spec
+ * Returns the first violation in a submitted spec, in Docker's order and wording. Only the spec
  * itself is checked: whether names are taken and references exist is decided against the state.
  */
 public final class SpecValidator {
-  /** Label of the networks that exist by themselves; users cannot set it. */
+  /** The label of Docker's predefined networks. Users cannot set it. */
   public static final String PREDEFINED = "com.docker.swarm.predefined";
 
-  /** The most replicas of one service. */
   public static final long MOST_REPLICAS = ServiceRules.MOST_TASKS;
 
   public static final int SECRET_LIMIT = 512_000;
@@ -36,7 +35,7 @@ public final class SpecValidator {
 
   private SpecValidator() {}
 
-  /** A service; an empty name is no fault, since one is made up. */
+  /** Validates a service. An empty name is allowed, because one is generated. */
   public static Optional<Violation> service(ServiceSpec spec) {
     return first(() -> ServiceConversion.fault(spec), () -> ServiceRules.fault(spec));
   }
@@ -46,7 +45,6 @@ public final class SpecValidator {
     return ContainerRules.templateSteps(spec.taskTemplateOrEmpty().containerOrEmpty());
   }
 
-  /** A node. */
   public static Optional<Violation> node(NodeSpec spec) {
     String role = spec.role().orElse("");
     String availability = spec.availability().orElse("");
@@ -58,7 +56,7 @@ public final class SpecValidator {
                 () -> bad("invalid Availability: " + GoText.quoted(availability))));
   }
 
-  /** A secret to be created. */
+  /** Validates a new secret. */
   public static Optional<Violation> secret(SecretSpec spec) {
     return first(
         () -> Names.file(spec.nameOrEmpty()),
@@ -71,7 +69,7 @@ public final class SpecValidator {
         driver.name().orElse("").isEmpty(), () -> invalid("secret driver must have a name"));
   }
 
-  /** A config to be created. */
+  /** Validates a new config. */
   public static Optional<Violation> config(ConfigSpec spec) {
     return first(
         () -> Names.file(spec.nameOrEmpty()),
@@ -86,7 +84,7 @@ public final class SpecValidator {
         () -> invalid(kind + " data must be larger than 0 and less than " + limit + " bytes"));
   }
 
-  /** A swarm network to be created. */
+  /** Validates a new swarm network. */
   public static Optional<Violation> network(NetworkSpec spec) {
     return first(
         () ->
@@ -118,7 +116,7 @@ public final class SpecValidator {
         "only overlay driver is currently supported for ingress network");
   }
 
-  /** Settings of the cluster, at init or update; zero is unset. */
+  /** Validates the cluster's settings, at init or update. Zero means unset. */
   public static Optional<Violation> cluster(ClusterSpec spec) {
     String name = spec.name().orElse("");
     CaConfig ca = spec.caConfig().orElse(CaConfig.DEFAULT);

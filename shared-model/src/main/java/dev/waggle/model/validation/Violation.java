@@ -1,23 +1,23 @@
 package dev.waggle.model.validation;
 
 /**
- * Why a spec is refused, in Docker's words.
+ * Why a spec is refused, with Docker's message.
  *
- * @param kind who refuses it, which decides status and decoration
- * @param text without the store's decoration
+ * @param kind decides the HTTP status and the message's {@code rpc error} prefix
+ * @param text the message without that prefix
  */
 public record Violation(Kind kind, String text) {
-  /** Classes of refusals. */
+  /** Which layer of Docker would refuse the spec, and with which status. */
   public enum Kind {
     /** By the engine: 400, the plain text. */
     BAD_PARAMETER,
-    /** By the store: 400, {@code InvalidArgument}. */
+    /** By SwarmKit: 400, {@code InvalidArgument}. */
     INVALID_ARGUMENT,
-    /** By the store: 403, {@code PermissionDenied}. */
+    /** By SwarmKit: 403, {@code PermissionDenied}. */
     PERMISSION_DENIED,
-    /** By the store: 501, {@code Unimplemented}. */
+    /** By SwarmKit: 501, {@code Unimplemented}. */
     UNIMPLEMENTED,
-    /** By the store, as an error without a code: 500, {@code Unknown}. */
+    /** By SwarmKit, as an error without a code: 500, {@code Unknown}. */
     UNKNOWN
   }
 

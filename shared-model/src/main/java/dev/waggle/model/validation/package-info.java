@@ -1,3 +1,3 @@
-/** What a spec must be, and what becomes of it before it is stored. */
+/** Validates and normalizes specs before they are stored. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.model.validation;

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 import javax.crypto.Cipher;
 
 /**
- * A backup whose checksum is right: a {@link BackupHeader}, encrypted chunks, and the SHA-256 of
- * both. The checksum needs no secret, and tells a damaged file from a wrong passphrase.
+ * A backup with a valid checksum: a {@link BackupHeader}, encrypted chunks, and the SHA-256 of
+ * both. The checksum needs no secret, and distinguishes a damaged file from a wrong passphrase.
  */
 public final class BackupFile {
   private static final int SUM = 32;
@@ -26,7 +26,7 @@ public final class BackupFile {
   /**
    * Checks the bytes from 0 to the buffer's limit.
    *
-   * @throws BadBackup if they are no backup, damaged, truncated, or of a newer format
+   * @throws BadBackup if they are not a backup, damaged, truncated, or of a newer format
    */
   public static BackupFile of(ByteBuffer file) throws BadBackup {
     if (!BackupHeader.hasMagic(file)) {
@@ -66,7 +66,7 @@ public final class BackupFile {
   }
 
   /**
-   * The content.
+   * Returns the decrypted content.
    *
    * @throws BadBackup if the secret is wrong, or the file was altered
    */
@@ -77,7 +77,7 @@ public final class BackupFile {
     return content.array();
   }
 
-  /** As {@link #decrypt(String)}, with only one chunk in memory. */
+  /** Verifies that the backup decrypts, with only one chunk in memory. */
   public void check(String secret) throws BadBackup {
     decrypt(secret, chunk -> {});
   }

@@ -17,7 +17,7 @@ import java.time.temporal.ChronoUnit;
  * @param takenAt in whole seconds
  */
 public record BackupHeader(boolean byUnlockKey, int iterations, Payload salt, Instant takenAt) {
-  /** The newest format. Every format starts with the magic and its number, and ends with a sum. */
+  /** The newest format. Every format starts with magic and version, and ends with a checksum. */
   public static final int FORMAT = 1;
 
   private static final String MAGIC = "WAGGLEBK";
@@ -37,7 +37,7 @@ public record BackupHeader(boolean byUnlockKey, int iterations, Payload salt, In
         byUnlockKey, ITERATIONS, Payload.owning(salt), takenAt.truncatedTo(ChronoUnit.SECONDS));
   }
 
-  /** Whether the file starts like a backup, as far as it goes. */
+  /** Whether the file starts with the magic bytes, or is a prefix of them. */
   public static boolean hasMagic(ByteBuffer file) {
     int length = Math.min(MAGIC.length(), file.limit());
     return file.slice(0, length).equals(ByteBuffer.wrap(MAGIC.getBytes(US_ASCII), 0, length));

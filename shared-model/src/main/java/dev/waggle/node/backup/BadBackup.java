@@ -8,7 +8,6 @@ public final class BadBackup extends Exception {
     super(why);
   }
 
-  /** The line for the user. */
   public String why() {
     return String.valueOf(getMessage());
   }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the engine is told about DNS for a container on overlay networks. The engine tries its
- * servers in order. The first is a gateway, which answers the swarm's names and refuses all others.
+ * The engine's DNS settings for a container on overlay networks. The engine tries its servers in
+ * order. The first is a gateway, which answers the swarm's names and refuses all others.
  *
  * @param servers for {@code Dns}
  * @param options for {@code DnsOptions}
@@ -72,7 +72,7 @@ public record ContainerDns(
     return all;
   }
 
-  /** A relay stands in for each server that only the host can reach, and for the third. */
+  /** The host's servers. A relay replaces any that only the host can reach, and the third. */
   private static List<String> ofHost(
       HostDns machine, List<Overlay> overlays, boolean otherNetworks) {
     List<String> named = machine.host().servers();

@@ -14,8 +14,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The DNS settings of this machine's engine. Its API does not tell them, so they are read from its
- * command line and its configuration file. Thread-safe.
+ * The DNS settings of this machine's engine. Its API does not report them, so they are read from
+ * its command line and its configuration file. Thread-safe.
  */
 public final class EngineDns {
   private static final Path PROC = Path.of("/proc");
@@ -28,7 +28,7 @@ public final class EngineDns {
    */
   public record Settings(ResolvConf resolver, List<String> hostGateways) {}
 
-  /** Those of the default file if no engine is visible, as from inside a container. */
+  /** Reads the settings. Uses the default file if no engine is visible, as in a container. */
   public Settings read() {
     Optional<Path> engine = process.filter(EngineDns::isEngine).or(EngineDns::find);
     process = engine;
@@ -99,7 +99,7 @@ public final class EngineDns {
     }
   }
 
-  /** Root's, in this network namespace: any user can give a program that name. */
+  /** The process must be root's, in this network namespace: anyone can fake the name. */
   private static boolean isEngine(Path process) {
     try {
       return ResolvConf.read(process.resolve("comm")).equals("dockerd\n")

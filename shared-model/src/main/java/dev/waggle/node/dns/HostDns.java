@@ -6,14 +6,14 @@ import java.util.List;
 /**
  * The DNS settings that a container gets where it has none of its own.
  *
- * @param engine these come first
+ * @param engine the engine's settings, which take precedence
  * @param behindStub the servers that systemd-resolved forwards to, if the host uses it
  */
 public record HostDns(ResolvConf engine, ResolvConf host, List<String> behindStub) {
-  /** Where containers reach the host's first nameserver through the host. */
+  /** The relay address at which containers reach the host's first nameserver. */
   public static final String FIRST_RELAY = "169.254.187.10";
 
-  /** Where they reach its other nameservers. */
+  /** The relay address for the host's other nameservers. */
   public static final String SECOND_RELAY = "169.254.187.11";
 
   public static HostDns read(ResolvConf engine) {

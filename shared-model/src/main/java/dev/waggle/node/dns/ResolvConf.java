@@ -21,7 +21,7 @@ public record ResolvConf(List<String> servers, List<String> search, List<String>
     return parse(read(Path.of("/etc/resolv.conf")));
   }
 
-  /** As libc reads it: the last search list counts, and options add up. */
+  /** Parses as libc does: the last search list wins, and options accumulate. */
   public static ResolvConf parse(String text) {
     List<String> servers = new ArrayList<>();
     List<String> search = List.of();
@@ -47,7 +47,7 @@ public record ResolvConf(List<String> servers, List<String> search, List<String>
         options.isEmpty() ? other.options : options);
   }
 
-  /** Empty if it cannot be read. */
+  /** Returns the file's text, or an empty string if it cannot be read. */
   static String read(Path file) {
     try {
       return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);

@@ -19,7 +19,10 @@ public final class StandaloneDns {
   /** The label of such a container. Its value is a JSON object. */
   public static final String LABEL = "dev.waggle.dns";
 
-  /** In it, the nameservers that the engine got. A committed image inherits only the label. */
+  /**
+   * The label's field that lists the nameservers given to the engine. A committed image inherits
+   * the label, but not the nameservers.
+   */
   public static final String FILLED = "Filled";
 
   private static final String TARGET = "/etc/resolv.conf";
@@ -78,14 +81,14 @@ public final class StandaloneDns {
                 .anyMatch(one -> one instanceof Map<?, ?> m && TARGET.equals(m.get("Target"))));
   }
 
-  /** Named by its text and shared: the node does not hear when the last container is removed. */
+  /** Stores a shared file named by its content: the node cannot tell when it becomes unused. */
   private static synchronized Path stored(Path data, String text) {
     Path directory = data.toAbsolutePath().resolve("resolv");
     Path file =
         directory.resolve(UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)) + ".conf");
     try {
       if (Files.isDirectory(file)) {
-        // The engine creates one if a container starts while the file is missing.
+        // The engine creates a directory if a container starts while the file is missing.
         Files.deleteIfExists(file);
       }
       if (!ResolvConf.read(file).equals(text)) {

@@ -9,9 +9,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** One file of the page. */
+/** A static file of the web console. */
 final class PageFile {
-  /** No part begins with a dot, so no path leaves the directory. */
+  /** No segment starts with a dot, so no path escapes the directory. */
   private static final Pattern PATH = Pattern.compile("(?:/[\\w-][\\w.-]{0,99}){1,8}");
 
   private static final Map<String, String> TYPES =
@@ -36,7 +36,7 @@ final class PageFile {
   }
 
   /**
-   * The file; empty if there is none, or none of a known type.
+   * Reads a file. Returns empty if it is missing or has an unknown extension.
    *
    * @param path below {@code /ui}
    * @param archive opens a path of the WAR
@@ -61,12 +61,12 @@ final class PageFile {
     return bytes;
   }
 
-  /** Made from the content, so it is the same on every manager and after a restart. */
+  /** The ETag. It hashes the content, so it is the same on all managers and after restarts. */
   String tag() {
     return tag;
   }
 
-  /** Whether the header {@code If-None-Match} names it. A proxy may have made the tag weak. */
+  /** Whether {@code If-None-Match} lists this file's ETag, which a proxy may have made weak. */
   boolean isAmong(@Nullable String tags) {
     return tags != null && tags.contains(tag);
   }

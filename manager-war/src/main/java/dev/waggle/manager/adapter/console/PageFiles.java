@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The page's files under {@code /ui/}, with the headers that confine the page. Anybody who reaches
- * the console's listener gets them: they hold nothing of the swarm.
+ * Serves the console's static files under {@code /ui/}, with security headers. They need no login,
+ * because they contain no swarm data.
  */
 @WebServlet(urlPatterns = {"", "/ui/*"})
 public final class PageFiles extends HttpServlet {
@@ -27,7 +27,7 @@ public final class PageFiles extends HttpServlet {
           "no-referrer",
           "Cross-Origin-Opener-Policy",
           "same-origin",
-          // Checked with each load, so that no module of an earlier version meets a newer one.
+          // Revalidate on each load, so that modules of two versions are never mixed.
           "Cache-Control",
           "no-cache");
 

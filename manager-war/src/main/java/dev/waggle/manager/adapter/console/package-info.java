@@ -1,4 +1,4 @@
-/** The files of the console's page. */
+/** Serves the static files of the web console. */
 @NullMarked
 package dev.waggle.manager.adapter.console;
 

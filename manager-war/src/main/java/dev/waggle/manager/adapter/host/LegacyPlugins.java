@@ -19,14 +19,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds a plugin that runs beside the engine, by its socket or by a file with its address.
+ * Finds a legacy plugin, which runs outside the engine, by its socket or its spec file.
  *
- * @param root of the file system
+ * @param root the root of the file system
  */
 public record LegacyPlugins(Path root) {
   static final String ACCEPT = "Accept: application/vnd.docker.plugins.v1.2+json";
 
-  /** In the order of Docker's search. */
+  /** The plugin locations, in the order in which Docker searches them. */
   private static final List<String> PLACES =
       List.of(
           "run/docker/plugins/*.sock",
@@ -47,14 +47,14 @@ public record LegacyPlugins(Path root) {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int MOST_BYTES = 64 << 10;
 
-  /** What is needed of {@code NAME.json}. */
+  /** The part of a plugin's {@code NAME.json} that Waggle reads. */
   public record PluginFile(String addr) {}
 
   /** The answer to {@code Plugin.Activate}. */
   public record PluginManifest(Optional<List<String>> capabilities) {}
 
   /**
-   * Greets the plugin each time, because it may have been restarted.
+   * Returns the plugin's socket. Activates the plugin each time, as it may have restarted.
    *
    * @throws UnusableException if it is missing, has no unix socket, or lacks the capability
    * @throws IOException if it does not answer

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * The host's own facts, and its engine's where one is configured. An engine that does not answer is
- * left out, so that {@code /info} and {@code /version} answer whatever state it is in.
+ * Describes the local host, and its engine if one is configured. An unresponsive engine is skipped,
+ * so that {@code /info} and {@code /version} always answer.
  */
 public final class LocalHost implements HostEngine {
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -88,7 +88,7 @@ public final class LocalHost implements HostEngine {
                     : Optional.empty());
   }
 
-  /** Nodes report variants of {@code arm} that no manifest has, so Docker leaves that one open. */
+  /** Omits the architecture {@code arm}, as Docker does: nodes report unlisted variants. */
   private static Platform platform(Object listed) {
     Map<?, ?> fields = listed instanceof Map<?, ?> map ? map : Map.of();
     Function<String, Optional<String>> field =

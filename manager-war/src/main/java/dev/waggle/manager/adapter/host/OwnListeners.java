@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The TCP addresses on which this process listens, as the kernel tells them. */
+/** Lists the TCP addresses on which this process listens, from {@code /proc}. */
 public final class OwnListeners {
   /** Address, port and inode of a socket in the state LISTEN. */
   private static final Pattern LISTENING =
@@ -31,10 +31,10 @@ public final class OwnListeners {
    * One listening socket.
    *
    * @param descriptor its link below {@code /proc}
-   * @param socket what that link names
+   * @param socket the target of that link
    */
   public record Listener(InetSocketAddress address, Path descriptor, String socket) {
-    /** Costs one system call. */
+    /** Whether the socket is still open. Costs one system call. */
     public boolean isOpen() {
       try {
         return Files.readSymbolicLink(descriptor).toString().equals(socket);
@@ -44,7 +44,7 @@ public final class OwnListeners {
     }
   }
 
-  /** Blocks for a moment. */
+  /** Returns the current listeners. Blocks briefly. */
   public static List<Listener> now() {
     try {
       Map<String, Path> open = descriptors();
@@ -82,7 +82,7 @@ public final class OwnListeners {
     return targets;
   }
 
-  /** The kernel prints each four bytes as a number of this machine. */
+  /** The kernel prints an address as 32-bit words in native byte order. */
   private static InetAddress address(String hex) throws IOException {
     ByteBuffer bytes = ByteBuffer.allocate(hex.length() / 2).order(ByteOrder.nativeOrder());
     for (int at = 0; at < hex.length(); at += WORD_DIGITS) {

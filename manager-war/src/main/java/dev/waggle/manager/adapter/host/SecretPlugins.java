@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Calls the engine's plugins of the type {@code secretprovider}. An error quotes only the field
- * {@code Err} of an answer: the rest may be the value.
+ * {@code Err} of an answer: the rest may contain the secret.
  *
  * @param plugins empty on the process runtime
  */
@@ -31,7 +31,7 @@ public record SecretPlugins(
     implements SecretDrivers {
   private static final String CAPABILITY = "secretprovider";
 
-  /** The largest value in base64, and some room. */
+  /** Fits the largest secret in base64, with a margin. */
   private static final int MOST_BYTES = 700_000;
 
   /** {@code DoNotReuse} is not read, because no value is ever reused. */

@@ -1,4 +1,4 @@
-/** The host this node runs on: its engine over the unix socket, its own facts. */
+/** Access to the local host: its engine's unix socket, its plugins and system information. */
 @NullMarked
 package dev.waggle.manager.adapter.host;
 

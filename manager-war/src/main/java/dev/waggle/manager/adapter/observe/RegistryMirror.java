@@ -13,8 +13,8 @@ import org.eclipse.microprofile.metrics.MetricRegistry;
 import org.eclipse.microprofile.metrics.Tag;
 
 /**
- * The gauges and counters of one moment in a MicroProfile registry. Those of a service or network
- * that is gone are removed. One thread at a time may update it.
+ * Copies a snapshot of gauges and counters into a MicroProfile registry, and removes those of
+ * deleted services and networks. Only one thread at a time may update it.
  */
 public final class RegistryMirror {
   private final MetricRegistry registry;
@@ -24,7 +24,7 @@ public final class RegistryMirror {
     this.registry = registry;
   }
 
-  /** Takes no histograms. */
+  /** Replaces the registry's values. {@code metrics} must not contain histograms. */
   public void update(List<Metric> metrics) {
     Set<MetricID> gone = new HashSet<>(values.keySet());
     for (Metric metric : metrics) {
@@ -51,7 +51,7 @@ public final class RegistryMirror {
     }
   }
 
-  /** A counter cannot be lowered, so one whose source has begun anew is replaced. */
+  /** A counter cannot decrease, so it is replaced when its source was reset. */
   private void count(MetricID id, Metadata about, long total) {
     if (registry.counter(about, id.getTagsAsArray()).getCount() > total) {
       registry.remove(id);

@@ -27,21 +27,17 @@ import java.util.function.Supplier;
 
 /**
  * The filter before the server's {@code /metrics}. It updates the registry, so that a scrape shows
- * one moment and nothing is computed between scrapes. It appends the histograms itself: Payara
- * counts a timer's buckets in a decaying sample, so they fall, and {@code rate()} of them is wrong.
+ * one snapshot and nothing is computed between scrapes. It appends the histograms itself: Payara
+ * counts a timer's buckets in a decaying sample, so they can decrease, which breaks {@code rate()}.
  */
 public final class ScrapeFilter implements Filter {
   /** The attribute of the servlet context that holds the {@link Source}, if there is a registry. */
   public static final String SOURCE = "dev.waggle.metrics.source";
 
-  /**
-   * What is scraped.
-   *
-   * @param registry takes the gauges and counters
-   */
+  /** Supplies the metrics of a scrape. The {@code registry} receives gauges and counters. */
   public record Source(Supplier<List<Metric>> metrics, Consumer<List<Metric>> registry) {}
 
-  /** The installer of the filter. An annotation could not put it behind the gate's filter. */
+  /** Installs the filter. An annotation could not order it after the gate's filter. */
   @WebListener
   public static final class Installer implements ServletContextListener {
     @Override
@@ -67,7 +63,7 @@ public final class ScrapeFilter implements Filter {
     }
   }
 
-  /** Into memory, so that a slow client does not hold the lock. */
+  /** Renders into memory, so that a slow client does not hold the lock. */
   private synchronized String scrape(
       Source source, HttpServletRequest request, HttpServletResponse response, FilterChain chain)
       throws IOException, ServletException {

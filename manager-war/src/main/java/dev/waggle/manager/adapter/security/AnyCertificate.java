@@ -6,8 +6,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts whoever answers. Only for asking an unknown manager for its root, which is then compared
- * with the digest in a join token; nothing that must stay secret is sent over such a connection.
+ * Trusts every certificate. Used only to fetch the root CA from an unknown manager, which is then
+ * checked against the digest in the join token. No secret is sent over such a connection.
  */
 final class AnyCertificate extends X509ExtendedTrustManager {
   @Override

@@ -27,7 +27,7 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
-/** A certificate to ask of an external CA, and the check that its answer is just that. */
+/** A signing request for an external CA, and the checks of the certificate that it returns. */
 public final class CaOrder {
   /** If a cross-signed root expires during its rotation, the nodes no longer accept each other. */
   private static final Duration SHORTEST_LINK = Duration.ofDays(7);
@@ -58,13 +58,13 @@ public final class CaOrder {
 
   private static void requirePlain(String request) throws GeneralSecurityException {
     PKCS10CertificationRequest parsed = Pem.request(request);
-    // The CA may copy them, and a node or client must not choose its names or rights.
+    // The CA may copy subject and extensions, and a requester must not choose its names or rights.
     require(
         parsed.getSubject().getRDNs().length == 0 && parsed.getAttributes().length == 0,
         "it must have no subject and no extensions");
   }
 
-  /** For a key that the caller has generated, and so a request that needs no check. */
+  /** Creates an order for a locally generated key, whose request needs no validation. */
   public static CaOrder own(NodeKey key, Identity who, List<String> hosts) {
     try {
       return node(key.request(), who, hosts);
@@ -73,7 +73,7 @@ public final class CaOrder {
     }
   }
 
-  /** Shows whether a CA works. It names no node, and its key is dropped. */
+  /** Creates an order that tests a CA. It names no real node, and its key is discarded. */
   static CaOrder trial(ClusterId cluster) {
     return own(
         NodeKey.generate(),
@@ -103,7 +103,7 @@ public final class CaOrder {
   public static CaOrder client(String request, PublicKey key, String name, ClusterId cluster)
       throws GeneralSecurityException {
     requirePlain(request);
-    // With a host in it, no program takes the client's name for a server's.
+    // With a subject alternative name present, no program treats the client's CN as a host name.
     CaOrder order =
         leaf(
             request,
@@ -172,7 +172,7 @@ public final class CaOrder {
         "the CA's default profile needs the usages signing, server auth and client auth");
   }
 
-  /** The name and key of the next root, by the profile that Docker asks for. */
+  /** Creates an order to cross-sign the next root, with the CFSSL profile that Docker uses. */
   static CaOrder crossSigned(CertificateAuthority next) throws GeneralSecurityException {
     X509Certificate root = next.root().certificate();
     String request =
@@ -201,15 +201,15 @@ public final class CaOrder {
         });
   }
 
-  /** Of CFSSL's {@code sign}. */
+  /** The request body for CFSSL's {@code sign} endpoint. */
   Map<String, Object> body() {
     return body;
   }
 
   /**
-   * The answer's first certificate, as PEM text.
+   * Validates the first certificate of the CA's answer, and returns it as PEM text.
    *
-   * @throws GeneralSecurityException if it is not what was ordered
+   * @throws GeneralSecurityException if the certificate does not match the order
    */
   String checked(String answer, RootCertificate root, Instant now) throws GeneralSecurityException {
     X509Certificate signed = Pem.certificates(answer).get(0);
@@ -229,7 +229,7 @@ public final class CaOrder {
     return Arrays.equals(key.getEncoded(), other.getEncoded());
   }
 
-  /** Encoded anew, so that the CA reads just what was checked here. */
+  /** Re-encodes the request, so that the CA reads exactly what was validated here. */
   private static String text(PKCS10CertificationRequest request) throws GeneralSecurityException {
     try {
       return Pem.request(request);

@@ -40,22 +40,19 @@ import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequest;
 
 /**
- * The swarm's own certificate authority. Its key is part of the replicated, encrypted state and in
- * no file; every manager can make one of these from that state. Immutable, so shared freely.
+ * The swarm's built-in certificate authority. Its key is stored only in the replicated, encrypted
+ * state, from which every manager can create an instance. Immutable.
  */
 public final class CertificateAuthority {
-  /** Of a root made by {@link #create}. */
   public static final Duration ROOT_LIFETIME = Duration.ofDays(20 * 365);
 
-  /**
-   * Certificates begin to be valid this long ago, so that a node whose clock is late takes them.
-   */
+  /** Certificates are backdated by this much, so that nodes with slow clocks accept them. */
   public static final Duration BACK_DATED = Duration.ofHours(24);
 
   private static final String ROOT_NAME = "swarm-ca";
   private static final int SERIAL_BITS = 159;
 
-  /** What RFC 5280 writes for a certificate without an end. */
+  /** The expiry date that RFC 5280 defines for a certificate that never expires. */
   private static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
 
   private final RootCertificate root;
@@ -93,10 +90,9 @@ public final class CertificateAuthority {
   }
 
   /**
-   * The authority that the replicated state holds.
+   * Loads the authority from the PEM texts in the replicated state.
    *
-   * @throws GeneralSecurityException if a text is not what it should be, or the key is not the
-   *     certificate's
+   * @throws GeneralSecurityException if a text is malformed, or key and certificate do not match
    */
   public static CertificateAuthority of(String rootPem, String keyPem, InstantSource clock)
       throws GeneralSecurityException {
@@ -118,12 +114,12 @@ public final class CertificateAuthority {
   }
 
   /**
-   * A certificate for the key in the request, valid from {@link #BACK_DATED} ago for {@code
-   * lifetime} from now, also beyond the root's own end: nodes trust the root's key, whose end would
-   * else be that of the swarm. Of the request only its key is used.
+   * Issues a node certificate, valid from {@link #BACK_DATED} ago until {@code lifetime} from now.
+   * It may outlive the root: nodes trust the root's key, so that the swarm survives the root's
+   * expiry. Only the key is taken from the request.
    *
    * @return PEM text
-   * @throws GeneralSecurityException if the request is no signed request for an ECDSA P-256 key
+   * @throws GeneralSecurityException unless the request is signed and for an ECDSA P-256 key
    */
   public String sign(String requestPem, Identity identity, Duration lifetime)
       throws GeneralSecurityException {
@@ -139,8 +135,8 @@ public final class CertificateAuthority {
   }
 
   /**
-   * The name and key of another root, signed by this one, as PEM text. It stands for a root, whose
-   * dates end nothing, so it is valid at any time.
+   * Cross-signs another root, and returns PEM text. The result is valid at any time, because the
+   * validity period of the root that it represents is ignored, too.
    */
   String crossSign(RootCertificate other) throws GeneralSecurityException {
     try {
@@ -188,9 +184,7 @@ public final class CertificateAuthority {
         .addExtension(Extension.subjectAlternativeName, false, names(identity));
   }
 
-  /**
-   * As Docker's: the role and the node; of a manager also the CA, whose work every manager does.
-   */
+  /** The DNS names of a node certificate, as in Docker: role, node, and for a manager the CA. */
   static List<String> hosts(Identity identity) {
     String unit = Identity.organizationalUnit(identity.role());
     String node = identity.nodeId().value();
@@ -204,7 +198,7 @@ public final class CertificateAuthority {
             .toArray(GeneralName[]::new));
   }
 
-  /** The signature over the request proves that the asker has the private key. */
+  /** The signature over the request proves that the requester has the private key. */
   static PublicKey verifiedKey(PKCS10CertificationRequest request) throws GeneralSecurityException {
     try {
       PublicKey requested = new JcaPKCS10CertificationRequest(request).getPublicKey();

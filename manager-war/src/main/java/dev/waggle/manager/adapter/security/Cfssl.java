@@ -36,7 +36,7 @@ final class Cfssl {
 
   private record Fault(String message) {}
 
-  /** The CA has read the request and said no. */
+  /** The CA received the request and rejected it. */
   static final class Refusal extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -46,14 +46,14 @@ final class Cfssl {
   }
 
   /**
-   * @param own shown to a CA that asks for a certificate
+   * @param own the TLS client certificate, if a CA asks for one
    */
   Cfssl(Supplier<Optional<NodeCertificate>> own, Duration limit) {
     this.own = own;
     this.limit = limit;
   }
 
-  /** The text that the CA gives as the certificate, unchecked. */
+  /** Sends the order, and returns the CA's certificate text without validating it. */
   String sign(ExternalRoot root, String url, CaOrder order) throws IOException {
     HttpAnswer got =
         send(
@@ -78,10 +78,10 @@ final class Cfssl {
     }
   }
 
-  /** Whether it is there. This signs nothing: CFSSL answers 405. */
+  /** Whether the CA is reachable. Signs nothing: CFSSL answers the GET with 405. */
   boolean answers(ExternalRoot root, String url) {
     try {
-      return send(root, url, HttpRequest.newBuilder()).status() < 502; // else a proxy's
+      return send(root, url, HttpRequest.newBuilder()).status() < 502; // 502 and up: a proxy
     } catch (IOException e) {
       return false;
     }

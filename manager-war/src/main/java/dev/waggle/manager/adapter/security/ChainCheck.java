@@ -13,7 +13,7 @@ import java.util.List;
 
 /** The check that a certificate chain leads to the swarm's root. */
 final class ChainCheck {
-  /** Node, two cross-signed roots where one rotation overtakes another, root. */
+  /** The longest chain: node, two cross-signed roots if rotations overlap, and root. */
   private static final int LONGEST = 4;
 
   private ChainCheck() {}

@@ -25,11 +25,11 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 
-/** Certificates of clients: they prove a name and a key, and are good for no server and no node. */
+/** Issues and recognizes client certificates, which are not valid for servers or nodes. */
 public final class ClientCertificates {
   private ClientCertificates() {}
 
-  /** The ECDSA P-256 key in that base64 text; empty for anything else. */
+  /** Parses a base64 public key. Returns empty unless it is an ECDSA P-256 key. */
   public static Optional<PublicKey> key(String text) {
     try {
       PublicKey key =
@@ -41,7 +41,7 @@ public final class ClientCertificates {
     }
   }
 
-  /** The client's certificate as PEM text. */
+  /** Issues the client's certificate, as PEM text. */
   public static String sign(
       RemoteClient client, PublicKey key, ClusterId cluster, ClientRules.Root root) {
     X500Name subject =
@@ -67,7 +67,7 @@ public final class ClientCertificates {
     }
   }
 
-  /** Whether it says that it is a client's, and nothing else. */
+  /** Whether the certificate's only OU is that of clients. The signature is not checked. */
   static boolean isOne(X509Certificate shown) {
     RDN[] units = subject(shown).getRDNs(BCStyle.OU);
     return units.length == 1
@@ -75,7 +75,7 @@ public final class ClientCertificates {
         && IETFUtils.valueToString(units[0].getFirst().getValue()).equals(RemoteClient.UNIT);
   }
 
-  /** The root whose key has signed that certificate, whatever the date. */
+  /** Returns the root that signed the certificate, ignoring validity periods. */
   static Optional<ClientRules.Root> signer(
       X509Certificate certificate, List<ClientRules.Root> roots) {
     return roots.stream().filter(root -> hasSigned(root, certificate)).findFirst();

@@ -19,14 +19,14 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.util.IPAddress;
 
 /**
- * TLS of a manager's cluster port for nodes and clients alike. Clients check the server's name,
- * which a node's certificate does not have. So the manager signs its own certificate anew with
- * names added: key, subject, dates and issuer stay, and nodes of any version see no difference. A
- * worker cannot do that, since it lacks the root's key.
+ * The TLS setup of a manager's cluster port, for nodes and clients. Clients verify the server's
+ * host name, which a node certificate lacks. So the manager re-signs its certificate with host
+ * names added. Key, subject, dates and issuer stay, so nodes of any version see no difference. A
+ * worker cannot do this, since it lacks the root's key.
  *
- * @param own the manager's certificate; with its names already if the root has no key, see {@link
- *     NamedCertificate}
- * @param hosts names and addresses, of which those count that pass {@link #isHost}
+ * @param own the manager's certificate. If the root has no key, it already has the host names: see
+ *     {@link NamedCertificate}
+ * @param hosts names and addresses; those that fail {@link #isHost} are ignored
  */
 public record ClusterPortTls(
     NodeCertificate own, List<ClientRules.Root> roots, List<String> hosts) {
@@ -34,15 +34,15 @@ public record ClusterPortTls(
       Pattern.compile("(\\w[\\w-]{0,62}\\.)*(?!\\d+$)\\w[\\w-]{0,62}");
   private static final int LONGEST_NAME = 253;
 
-  /** Whether it is an IP address or a DNS name, without a port or a wildcard. */
+  /** Whether the text is an IP address or a DNS name, without a port or a wildcard. */
   public static boolean isHost(String text) {
     return text.length() <= LONGEST_NAME
         && (IPAddress.isValid(text) || DNS_NAME.matcher(text).matches());
   }
 
   /**
-   * A context for servers. It takes the swarm's nodes and what the roots have signed for clients,
-   * also after its end: the gate says what a certificate is worth.
+   * Returns a server context that accepts the swarm's node and client certificates, even expired
+   * ones. The gate decides what each certificate may access.
    *
    * @throws GeneralSecurityException if none of the roots has signed the manager's certificate
    */

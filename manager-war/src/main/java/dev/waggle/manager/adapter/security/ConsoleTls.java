@@ -19,7 +19,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * TLS of the console's listener. It shows a certificate and asks for none.
+ * The TLS setup of the console's listener. It requests no client certificate.
  *
  * @param certificatePem the first certificate of its chain
  * @param fingerprint SHA-256 of that certificate, as browsers show it
@@ -29,7 +29,7 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
       Map.of("EC", "SHA256withECDSA", "ECDSA", "SHA256withECDSA", "RSA", "SHA256withRSA");
 
   /**
-   * With the operator's own certificate.
+   * Uses a certificate that the operator supplied.
    *
    * @throws GeneralSecurityException if a text cannot be read, or the key is not the certificate's
    */
@@ -41,10 +41,10 @@ public record ConsoleTls(SSLContext context, String certificatePem, String finge
   }
 
   /**
-   * With the manager's own certificate and its names.
+   * Uses the manager's own certificate, with its host names.
    *
-   * @param before what it showed last. That stays if it is as good, because a browser remembers its
-   *     user's exception for one certificate only
+   * @param before the certificate served last. It is reused if it is equivalent, because a
+   *     browser's security exception holds for one certificate only
    * @throws GeneralSecurityException if the swarm's root has not signed the manager's certificate
    */
   public static ConsoleTls of(ClusterPortTls named, Optional<String> before)

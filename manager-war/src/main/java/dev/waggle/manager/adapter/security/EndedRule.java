@@ -2,20 +2,18 @@ package dev.waggle.manager.adapter.security;
 
 import java.security.PublicKey;
 
-/** Whose certificate counts although it has ended, or is not valid yet by this machine's clock. */
+/** Decides which peers are accepted with a certificate that is expired or not yet valid. */
 @FunctionalInterface
 public interface EndedRule {
-  /** Nobody's. */
   EndedRule NOBODY = (peer, key) -> false;
 
-  /** That of everybody who ever had one; what it opens is decided elsewhere. */
+  /** Accepts every such certificate. Authorization is left to the caller. */
   EndedRule ANYBODY = (peer, key) -> true;
 
   /**
-   * Called on the threads that shake hands: must not block.
+   * Whether the peer is accepted. Runs on TLS handshake threads, so it must not block.
    *
-   * @param peer whom the certificate names
-   * @param key that it was issued for, which the peer has proved to hold
+   * @param key the certificate's public key, whose private key the peer has proved to hold
    */
   boolean accepts(Identity peer, PublicKey key);
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
  * A root and the external CAs that sign for it.
  *
  * @param urls in the order of the settings; may be empty
- * @param presentPem the swarm's root. As in Docker, it too may have signed their TLS certificates
+ * @param presentPem the current root. As in Docker, it may also sign the CAs' TLS certificates
  */
 public record ExternalRoot(String pem, List<String> urls, String presentPem) {
   public static ExternalRoot of(String pem, CaConfig settings, String presentPem) {
@@ -28,7 +28,7 @@ public record ExternalRoot(String pem, List<String> urls, String presentPem) {
         pem, cluster.spec().caConfig().orElse(CaConfig.DEFAULT), cluster.bookkeeping().caCertPem());
   }
 
-  /** Who signs the nodes' certificates, even if the swarm has the key; empty if the leader does. */
+  /** The external CAs for node certificates, if any. They sign even if the swarm has the key. */
   public static Optional<ExternalRoot> ofNodes(Cluster cluster) {
     return Optional.of(of(cluster.bookkeeping().signerCertPem(), cluster))
         .filter(root -> !root.urls().isEmpty());

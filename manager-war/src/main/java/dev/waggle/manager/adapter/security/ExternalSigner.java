@@ -30,14 +30,14 @@ public final class ExternalSigner {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final int LONGEST_REASON = 300;
 
-  /** Nodes' requests that may wait for a CA. Each holds a thread of the API. */
+  /** The limit on node requests that wait for a CA at once. Each holds an API thread. */
   private static final int TURNS = 4;
 
   private final Cfssl cfssl;
   private final InstantSource clock;
   private final Semaphore turns = new Semaphore(TURNS);
 
-  /** By URL: why it did not sign for a node, or a trial, when it was last asked. */
+  /** By CA URL: why the last node request or test request failed. */
   private final Map<String, String> faults = new ConcurrentHashMap<>();
 
   /**
@@ -53,7 +53,7 @@ public final class ExternalSigner {
   }
 
   /**
-   * The certificate as PEM text, from the first CA that signs what was ordered.
+   * Returns the certificate as PEM text, from the first CA that fulfills the order.
    *
    * @throws RejectedException 503, with each CA's reason
    */
@@ -61,7 +61,7 @@ public final class ExternalSigner {
     return first(root, url -> ask(root, url, order));
   }
 
-  /** The same for nodes, which are many and retry. While all CAs fail, only one of them waits. */
+  /** Like {@link #sign}, but limits concurrency: to one request while all CAs are failing. */
   public String signForNode(ExternalRoot root, CaOrder order, ClusterId cluster) {
     boolean away = isAway(root);
     int needed = away ? TURNS : 1;
@@ -81,7 +81,7 @@ public final class ExternalSigner {
     }
   }
 
-  /** Finds out which CAs work. Only one that seems not to is asked for a certificate. */
+  /** Checks which CAs work. Only a failing or unreachable CA gets a test request to sign. */
   public void probe(ExternalRoot root, ClusterId cluster) {
     faults.keySet().retainAll(root.urls());
     for (String url : root.urls()) {
@@ -91,12 +91,12 @@ public final class ExternalSigner {
     }
   }
 
-  /** For people: a line for each CA that fails. */
+  /** Returns one message for each failing CA. */
   public List<String> faults(ExternalRoot root) {
     return root.urls().stream().map(faults::get).filter(Objects::nonNull).toList();
   }
 
-  /** Whether all of them fail. */
+  /** Whether all CAs of the root are failing. */
   public boolean isAway(ExternalRoot root) {
     return faults.keySet().containsAll(root.urls());
   }
@@ -105,7 +105,7 @@ public final class ExternalSigner {
     String at(String url) throws IOException;
   }
 
-  /** Those that fail come last: a node does not wait for two that hang. */
+  /** Tries each CA, failing ones last, so that a node does not wait for their timeouts. */
   private String first(ExternalRoot root, Attempt attempt) {
     List<String> reasons = new ArrayList<>();
     for (String url :
@@ -130,7 +130,7 @@ public final class ExternalSigner {
       return signed;
     } catch (IOException e) {
       if (e.getCause() instanceof Cfssl.Refusal) {
-        // The request may be at fault, and one node must not make the CA seem away to all.
+        // The request may be at fault, and one node must not mark the CA as failing for all.
         tryOut(root, url, cluster);
       } else {
         fails(url, e);
@@ -176,7 +176,7 @@ public final class ExternalSigner {
     }
   }
 
-  /** Only host and port: joining nodes read it, and the rest may hold a token. */
+  /** Names a CA by host and port only: joining nodes see this, and the URL may hold a token. */
   private static String name(String url) {
     return "the external CA " + url.replaceAll("^\\w+://([^/]*@)?|[/?#].*", "");
   }

@@ -14,8 +14,8 @@ import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
 
 /**
- * Who a node is, as its certificate's subject says: CN the node, OU the role, O the cluster. Worth
- * nothing before the certificate is checked against the swarm's root.
+ * A node's identity from its certificate's subject: CN is the node, OU the role, O the cluster.
+ * Trust it only after the certificate is verified against the swarm's root.
  */
 public record Identity(NodeId nodeId, Role role, ClusterId clusterId) {
 

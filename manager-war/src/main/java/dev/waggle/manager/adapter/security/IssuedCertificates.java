@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the state keeps of the certificates that a node was given: the newest first, and last the
- * one with which the node asked for it, since it may not have got the answer. Between them are
- * earlier answers to the same certificate: a request that timed out may be carried out after the
- * one whose answer the node took.
+ * The certificates issued to a node, as the state stores them. The newest is first. The last is the
+ * one that the node renewed with, since the node may have missed the response. Between them are
+ * earlier renewals of that same certificate: a request that timed out may execute after the request
+ * whose response the node used.
  *
  * @param text PEM, as it is stored
  */
@@ -22,14 +22,14 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
 
   private static final int EARLIER_ANSWERS = 2;
 
-  /** The leaders that signed them may have had different clocks. */
+  /** The tolerated clock skew between the leaders that signed the certificates. */
   private static final Duration CLOCKS_DIFFER = Duration.ofDays(1);
 
   public IssuedCertificates {
     all = List.copyOf(all);
   }
 
-  /** Text that cannot be read holds none. */
+  /** Parses the stored text. Malformed text yields no certificates. */
   public static IssuedCertificates of(String text) {
     try {
       return new IssuedCertificates(text, Pem.certificates(text));
@@ -39,10 +39,10 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
   }
 
   /**
-   * The text with one more certificate.
+   * Returns the stored text with a new certificate added.
    *
-   * @param held the one with which the node asks, if that is known; it stays, however many answers
-   *     the node has missed
+   * @param held the certificate that the node renews with, if known. It is always kept, however
+   *     many responses the node has missed
    */
   public String add(String newest, Optional<X509Certificate> held) {
     Optional<X509Certificate> base = held.or(this::newest);
@@ -58,17 +58,17 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
             .collect(Collectors.joining());
   }
 
-  /** Whether one of them was issued for this key. */
+  /** Whether any of the certificates was issued for this key. */
   public boolean include(PublicKey key) {
     return all.stream().anyMatch(certificate -> certificate.getPublicKey().equals(key));
   }
 
-  /** Whether the key before the newest is among them. */
+  /** Whether the list includes the node's previous key. */
   public boolean haveFormerKey() {
     return all.size() > 1;
   }
 
-  /** Whether that one is clearly older than all of these, so that its node has another. */
+  /** Whether {@code shown} is clearly older than all of these, and so has been replaced. */
   public boolean haveReplaced(X509Certificate shown) {
     Instant latest = shown.getNotBefore().toInstant().plus(CLOCKS_DIFFER);
     return haveFormerKey()
@@ -79,7 +79,7 @@ public record IssuedCertificates(String text, List<X509Certificate> all) {
     return all.stream().findFirst();
   }
 
-  /** When the newest one ends. */
+  /** When the newest certificate expires. */
   public Optional<Instant> end() {
     return newest().map(newest -> newest.getNotAfter().toInstant());
   }

@@ -40,7 +40,7 @@ import javax.net.ssl.KeyManager;
  */
 public final class JoinClient {
 
-  /** Every manager answers it itself, with a leader or without. */
+  /** Every manager answers this path locally, even without a leader. */
   private static final String PING_PATH = "/_ping";
 
   private static final EngineJson JSON = EngineJson.log();
@@ -73,7 +73,7 @@ public final class JoinClient {
    * One attempt to join.
    *
    * @param manager host and port
-   * @param key whose certificate request is in the request
+   * @param key the key that {@code request} asks a certificate for
    */
   public JoinOutcome<JoinGrant> join(String manager, JoinRequest request, NodeKey key)
       throws InterruptedException {
@@ -129,10 +129,7 @@ public final class JoinClient {
         : outcome;
   }
 
-  /**
-   * Why a certificate does not count now, which another clock or the next renewal will change;
-   * empty if it does.
-   */
+  /** Returns an error if the certificate is not valid now. A clock fix or renewal cures it. */
   private Optional<String> outOfTime(X509Certificate certificate) {
     Instant now = clock.instant();
     Instant from = certificate.getNotBefore().toInstant();
@@ -147,12 +144,12 @@ public final class JoinClient {
   }
 
   /**
-   * One attempt to get the next certificate, with the role that the swarm gives this node by now.
+   * Makes one attempt to renew the certificate, with this node's current role in the swarm.
    *
-   * @param present shows the certificate that this node has
+   * @param present presents the node's current certificate
    * @param manager host and port
-   * @param key of the next certificate
-   * @param raftAddr where this node's part of the log would be reached if it is a manager
+   * @param key the key of the new certificate
+   * @param raftAddr this node's Raft address, used if it is a manager
    */
   public JoinOutcome<RenewGrant> renew(
       ReloadableTls present, String manager, NodeKey key, String raftAddr)
@@ -169,12 +166,11 @@ public final class JoinClient {
     }
   }
 
-  /** What a node says that asks for the next certificate. */
   public static RenewRequest request(NodeCertificate present, NodeKey key, String raftAddr) {
     return new RenewRequest(key.request(), Optional.of(raftAddr), Optional.of(present.pem()));
   }
 
-  /** A grant that came, checked. */
+  /** Validates the certificate of a renewal grant. */
   public static JoinOutcome<RenewGrant> renewed(
       NodeCertificate present, NodeKey key, RenewGrant grant) {
     Identity mine = present.identity();
@@ -183,11 +179,11 @@ public final class JoinClient {
   }
 
   /**
-   * The life of the swarm that a manager is in; empty if it does not answer. Certificates may have
-   * ended on both sides: managers that were off for long and took each other for silent would go on
-   * with a swarm that was made anew without them.
+   * Returns a manager's epoch status, or empty if it does not answer. Both sides accept expired
+   * certificates. Otherwise managers that were off for long would see their peers as unreachable,
+   * and miss that the swarm was recreated without them.
    *
-   * @param present shows this manager's certificate
+   * @param present presents this manager's certificate
    */
   public Optional<ManagerLife> life(ReloadableTls present, String manager)
       throws InterruptedException {
@@ -204,10 +200,10 @@ public final class JoinClient {
   }
 
   /**
-   * Why a manager is not reached at an address, or empty if it is: what answers there must show its
-   * certificate.
+   * Returns why a manager is unreachable at an address, or empty if it is reachable. The peer must
+   * present that manager's certificate.
    *
-   * @param present shows this manager's certificate
+   * @param present presents this manager's certificate
    * @param address host and port
    */
   public Optional<String> miss(ReloadableTls present, NodeId manager, String address)
@@ -218,7 +214,7 @@ public final class JoinClient {
                 ? Optional.empty()
                 : Optional.of("a different node (" + peer.nodeId() + ") answers at that address");
     try {
-      // Whatever it answers, each side has taken the other's certificate by then.
+      // Any response proves that both sides accepted each other's certificate.
       new ManagerCall(present.context(PeerRule.MANAGER.and(itself)), address, limit)
           .get(Paths.EPOCH);
       return Optional.empty();
@@ -228,10 +224,10 @@ public final class JoinClient {
   }
 
   /**
-   * Whether a manager lets the owner of this certificate in as the member that it names. One whose
-   * dates are over, or yet to come, it only tells so.
+   * Whether a manager accepts a certificate. It answers 503 to one that is expired or not yet
+   * valid.
    *
-   * @param next shows the certificate
+   * @param next presents the certificate
    * @param address host and port
    */
   public boolean isTaken(ReloadableTls next, String address) throws InterruptedException {
@@ -260,10 +256,7 @@ public final class JoinClient {
     return new ManagerCall(ReloadableTls.context(NO_KEYS, new AnyCertificate()), manager, limit);
   }
 
-  /**
-   * Whoever only passes on another swarm's root is found out here, before the token is sent. Dates
-   * do not matter yet.
-   */
+  /** Detects a peer that only relays a swarm's root, before the token is sent. Ignores dates. */
   private static void requireManager(RootCertificate root, List<X509Certificate> chain)
       throws CertificateException {
     InstantSource itsLastDay = InstantSource.fixed(root.lastValid(chain));
@@ -303,7 +296,7 @@ public final class JoinClient {
     try {
       told = JSON.fromJson(answer.body(), ErrorAnswer.class).message();
     } catch (MalformedJsonException e) {
-      // Said below: a manager would have told why.
+      // Reported below: a manager would have sent an error message.
     }
     return told.isBlank()
         ? "the remote address is not a swarm manager: status "

@@ -5,7 +5,7 @@ import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.manager.core.state.Rejection;
 
 /**
- * What came of asking a manager for a certificate.
+ * The result of asking a manager for a certificate.
  *
  * @param <G> what is granted: {@link JoinGrant} or {@link RenewGrant}
  */
@@ -13,14 +13,14 @@ public sealed interface JoinOutcome<G> {
   /** Granted, and the certificate was checked: it fits the key, the root, and the grant. */
   record Granted<G>(G grant, NodeCertificate certificate) implements JoinOutcome<G> {}
 
-  /** Asking again would be answered the same. */
+  /** The request was refused. A retry would get the same answer. */
   record Refused<G>(Rejection rejection) implements JoinOutcome<G> {}
 
   /**
-   * Nobody answered, or nobody who could decide; asking again may help.
+   * No manager answered, or none could decide. A retry may succeed.
    *
-   * @param why for people
-   * @param reached whether these are the words of the other side
+   * @param why a message for the user
+   * @param reached whether the message came from the peer
    */
   record Unanswered<G>(String why, boolean reached) implements JoinOutcome<G> {
     public Unanswered(String why) {

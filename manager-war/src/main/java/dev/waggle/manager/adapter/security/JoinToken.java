@@ -13,16 +13,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a node shows to be let in: {@code SWMTKN-1-<digest of the root, 50>-<secret, 25>}, both in
+ * The token for joining a swarm: {@code SWMTKN-1-<digest of the root, 50>-<secret, 25>}, both in
  * base 36. The digest lets the joiner recognise the swarm, the secret lets the swarm recognise the
- * joiner. It has no expiry and no count of uses; rotation replaces the secret.
+ * joiner. It has no expiry and no usage limit; rotation replaces the secret.
  */
 public final class JoinToken {
-  /** What is said of a text that is no token. */
+  /** The error for a malformed token. */
   public static final Rejection INVALID =
       new Rejection.ByEngine(Rejection.EngineKind.SYSTEM, "invalid join token");
 
-  /** What a manager says to a node that shows no token of its swarm. */
+  /** The error for a token that is missing or not one of this swarm's. */
   public static final Rejection REFUSED =
       Rejection.invalidArgument("A valid join token is necessary to join this cluster");
 
@@ -41,15 +41,12 @@ public final class JoinToken {
     this.digest = digest;
   }
 
-  /** Both tokens of a swarm with this root, new. */
+  /** Creates new worker and manager tokens for this root. */
   public static JoinTokens createPair(RootCertificate root, SecureRandom random) {
     return new JoinTokens(create(root, random).text(), create(root, random).text());
   }
 
-  /**
-   * The role that a presented text opens, or empty ({@link #REFUSED}). Takes the same time wherever
-   * the texts differ.
-   */
+  /** Returns the role that a token grants, if any. Compares in constant time. */
   public static Optional<Role> roleOf(String presented, JoinTokens held) {
     boolean manager = same(presented, held.manager());
     boolean worker = same(presented, held.worker());
@@ -59,7 +56,7 @@ public final class JoinToken {
     return worker ? Optional.of(Role.WORKER) : Optional.empty();
   }
 
-  /** A new token, with another secret than every one before it. */
+  /** Creates a token with a new random secret. */
   public static JoinToken create(RootCertificate root, SecureRandom random) {
     byte[] secret = new byte[SECRET_BYTES];
     random.nextBytes(secret);
@@ -68,7 +65,7 @@ public final class JoinToken {
     return new JoinToken(text, new BigInteger(1, digest));
   }
 
-  /** The token, or empty if the text is none ({@link #INVALID}). */
+  /** Parses a token. Returns empty if it is malformed ({@link #INVALID}). */
   public static Optional<JoinToken> parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {

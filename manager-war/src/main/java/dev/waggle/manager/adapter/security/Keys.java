@@ -14,7 +14,7 @@ import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** Signing with the two kinds of key that a swarm meets: ECDSA, and RSA of a CA brought along. */
+/** Helpers for the swarm's two key types: ECDSA, and RSA for a CA that the operator supplies. */
 final class Keys {
   private static final byte UNCOMPRESSED_POINT = 4;
 
@@ -28,15 +28,14 @@ final class Keys {
     }
   }
 
-  /** Whether it is an ECDSA P-256 key. */
   static boolean isP256(PublicKey key) {
     return isOn(
         Set.of(SECObjectIdentifiers.secp256r1), SubjectPublicKeyInfo.getInstance(key.getEncoded()));
   }
 
   /**
-   * Whether every JDK can use that ECDSA key. The native provider takes more curves and encodings,
-   * and a node in an application server runs without it.
+   * Whether every JDK can use that ECDSA key. The native provider supports more curves and
+   * encodings, and a node in an application server runs without it.
    */
   static boolean isCommon(SubjectPublicKeyInfo key) {
     return isOn(
@@ -53,7 +52,6 @@ final class Keys {
         && key.getPublicKeyData().getBytes()[0] == UNCOMPRESSED_POINT;
   }
 
-  /** Whether the private key is the public key's other half. */
   static boolean isPair(PrivateKey privateKey, PublicKey publicKey)
       throws GeneralSecurityException {
     if (!privateKey.getAlgorithm().equals(publicKey.getAlgorithm())) {

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** One request to one manager's cluster port, answered within the time or not at all. */
+/** Sends requests to one manager's cluster port, with a timeout. */
 final class ManagerCall {
   /** Small, because the peer may not be trusted yet. */
   private static final int MOST_BYTES = 1 << 20;
@@ -25,7 +25,7 @@ final class ManagerCall {
 
   /**
    * @param manager host and port
-   * @param limit for the whole of a request
+   * @param limit the timeout of a whole request
    */
   ManagerCall(SSLContext context, String manager, Duration limit) {
     this.client = new HttpCalls(Optional.of(context), limit, MOST_BYTES);
@@ -52,7 +52,7 @@ final class ManagerCall {
     return send(client::send, request(path, json));
   }
 
-  /** For a caller that checks the peer's certificate itself. */
+  /** Also returns the peer's certificate chain, for the caller to verify. */
   Identified getIdentified(String path) throws IOException, InterruptedException {
     return send(client::sendIdentified, request(path));
   }
@@ -90,7 +90,7 @@ final class ManagerCall {
     }
   }
 
-  /** The words of a certificate's refusal lie deepest. */
+  /** Returns the message of the first certificate error among the causes, or the root cause's. */
   static String reason(Throwable failure) {
     Throwable deepest = failure;
     while (deepest.getCause() != null && !(deepest instanceof CertificateException)) {

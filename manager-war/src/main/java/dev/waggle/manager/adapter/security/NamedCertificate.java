@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A manager's certificate with its host names, where only an external CA can sign one. It is
- * fetched in the background, and kept in a file for a start while the CA is away. Thread-safe.
+ * A manager's certificate with its host names, if only an external CA can sign it. It is fetched in
+ * the background, and cached in a file for restarts while the CA is down. Thread-safe.
  */
 public final class NamedCertificate {
   private static final Logger LOG = System.getLogger(NamedCertificate.class.getName());
@@ -33,7 +33,7 @@ public final class NamedCertificate {
   private final Path file;
   private final InstantSource clock;
 
-  /** Of all callers, so that one certificate serves each address and the console. */
+  /** The hosts of all callers, so that one certificate serves each address and the console. */
   private final Set<String> wanted = new LinkedHashSet<>();
 
   private volatile Optional<Held> held = Optional.empty();
@@ -49,7 +49,7 @@ public final class NamedCertificate {
     this.clock = clock;
   }
 
-  /** The best that there is now, at worst {@code own}. Does not block. */
+  /** Returns the certificate with host names, or {@code own} until it is fetched. Never blocks. */
   public synchronized NodeCertificate of(Cluster cluster, NodeCertificate own, List<String> hosts) {
     Optional<Held> usable = held.filter(one -> standsFor(one.named(), own));
     boolean mayFetch =
@@ -71,7 +71,7 @@ public final class NamedCertificate {
     return usable.map(Held::named).orElse(own);
   }
 
-  /** Gives a fetch that is under way a moment to end. */
+  /** Waits briefly for a running fetch to finish. */
   public void await() {
     Optional<Thread> thread = fetching;
     try {
@@ -83,9 +83,7 @@ public final class NamedCertificate {
     }
   }
 
-  /**
-   * After a renewal the former one serves until the next has come, unless the roots have changed.
-   */
+  /** After a renewal the old certificate serves until the next fetch, unless the roots changed. */
   private boolean standsFor(NodeCertificate named, NodeCertificate own) {
     return named.isValidAt(clock.instant())
         && named.identity().equals(own.identity())
@@ -99,7 +97,7 @@ public final class NamedCertificate {
       thread.start();
       fetching = Optional.of(thread);
     } catch (OutOfMemoryError noThread) {
-      retryNanos = System.nanoTime() + PAUSE.toNanos(); // the caller may be the log's thread
+      retryNanos = System.nanoTime() + PAUSE.toNanos(); // the caller may be the Raft thread
     }
   }
 

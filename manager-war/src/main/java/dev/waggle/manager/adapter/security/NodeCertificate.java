@@ -28,7 +28,7 @@ public final class NodeCertificate {
   }
 
   /**
-   * Puts the three files of a node together.
+   * Parses a node's key, certificate chain and root.
    *
    * @throws GeneralSecurityException if the certificate is not the key's, names no node, or does
    *     not lead to the root; its dates are not checked, because an expired node must still start
@@ -47,9 +47,9 @@ public final class NodeCertificate {
   }
 
   /**
-   * The same of what a node keeps.
+   * Parses a node's stored credentials.
    *
-   * @throws IllegalStateException with one line for people if it is unusable
+   * @throws IllegalStateException with a one-line message if they are unusable
    */
   public static NodeCertificate of(NodeCredentials held) {
     try {
@@ -67,32 +67,28 @@ public final class NodeCertificate {
     return root;
   }
 
-  /** The first instant at which others accept the certificate. */
   public Instant validFrom() {
     return chain.get(0).getNotBefore().toInstant();
   }
 
-  /** The last instant at which others accept the certificate. */
   public Instant validUntil() {
     return chain.get(0).getNotAfter().toInstant();
   }
 
-  /** Whether others accept it, if their clocks say {@code now}. */
   public boolean isValidAt(Instant now) {
     return isValidAt(chain.get(0), now);
   }
 
-  /** The same of anybody's. */
   public static boolean isValidAt(X509Certificate shown, Instant now) {
     return !now.isBefore(shown.getNotBefore().toInstant())
         && !now.isAfter(shown.getNotAfter().toInstant());
   }
 
   /**
-   * @param trust the mark of the credentials that this was read from
+   * @param trust the trust marker of the credentials that hold this certificate
    */
   public Validity validity(String trust) {
-    // The swarm's own CA gives an hour at least. So a shorter one is an external CA's.
+    // The built-in CA issues for at least an hour, so a shorter lifetime means an external CA.
     Instant issued = validFrom().plus(CertificateAuthority.BACK_DATED);
     if (Duration.between(issued, validUntil()).toHours() < 1) {
       Instant byCfssl = validFrom().plus(CFSSL_BACK_DATED);
@@ -110,7 +106,7 @@ public final class NodeCertificate {
     }
   }
 
-  /** The same with another certificate of the same key, subject and issuer. */
+  /** Returns a copy with another leaf certificate of the same key, subject and issuer. */
   NodeCertificate shownAs(X509Certificate twin) {
     return new NodeCertificate(
         key, Stream.concat(Stream.of(twin), chain.stream().skip(1)).toList(), root, identity);
@@ -129,7 +125,7 @@ public final class NodeCertificate {
     return "NodeCertificate[" + identity + ", until " + validUntil() + ", key ***]";
   }
 
-  /** Whether that is the first of its chain. */
+  /** Whether {@code other} is the leaf certificate of this chain. */
   public boolean isSameAs(X509Certificate other) {
     return chain().get(0).equals(other);
   }

@@ -11,19 +11,18 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 
 /**
  * A node's own key (ECDSA P-256) with the request for its certificate. The key is made by the node
- * and never leaves it; the request names nobody, because who the node is, the leader says.
+ * and never leaves it; the request has no subject, because the leader assigns the identity.
  *
  * @param pem the private key as PKCS #8 PEM text: a secret, for files of mode 0600 only
  * @param request the certificate request as PEM text
  */
 public record NodeKey(String pem, String request) {
 
-  /** A fresh key. */
   public static NodeKey generate() {
     return of(newPair());
   }
 
-  /** The key of that certificate, to ask for another one. */
+  /** Reuses the key of an existing certificate, to request another certificate. */
   public static NodeKey of(NodeCertificate held) {
     return of(new KeyPair(held.chain().get(0).getPublicKey(), held.key()));
   }

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.security;
 import dev.waggle.model.spec.Role;
 import java.util.Optional;
 
-/** What is asked of a peer whose certificate the swarm's root has signed. */
+/** Authorizes a TLS peer whose certificate the swarm's root has signed. */
 @FunctionalInterface
 public interface PeerRule {
   /** Any node of the swarm. */
@@ -19,7 +19,7 @@ public interface PeerRule {
                       + Identity.organizationalUnit(Role.MANAGER)
                       + "]");
 
-  /** Why the peer is refused, or empty. Called on the threads that shake hands: must not block. */
+  /** Returns why the peer is refused, or empty. Runs on handshake threads, so must not block. */
   Optional<String> refusal(Identity peer);
 
   /** Both rules; the first that refuses gives the reason. */

@@ -40,7 +40,7 @@ final class Pem {
     return text("CERTIFICATE REQUEST", request.getEncoded());
   }
 
-  /** All certificates of the text in their order; at least one, and nothing else. */
+  /** Parses the certificates in order. The text must have at least one, and nothing else. */
   static List<X509Certificate> certificates(String pem) throws GeneralSecurityException {
     List<X509Certificate> found = new ArrayList<>();
     for (Object part : parts(pem)) {
@@ -59,8 +59,8 @@ final class Pem {
   static PrivateKey privateKey(String pem) throws GeneralSecurityException {
     try {
       for (Object part : parts(pem)) {
-        // By default it asks for ECDSA first, which a server that has registered BouncyCastle
-        // answers with a key that is no pair with a certificate's EC key.
+        // The converter asks for "ECDSA" by default. On a server that has registered BouncyCastle,
+        // that yields a key whose algorithm does not match a certificate's "EC" key.
         JcaPEMKeyConverter converter =
             new JcaPEMKeyConverter().setAlgorithmMapping(X9ObjectIdentifiers.id_ecPublicKey, "EC");
         if (part instanceof PrivateKeyInfo info) {

@@ -10,9 +10,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * Mutual TLS with this node's certificate. A context stays usable when the certificate or the root
- * is replaced: new handshakes show and trust the new ones, connections that stand are not touched.
- * Thread-safe.
+ * Mutual TLS with this node's certificate. A context survives the replacement of certificate or
+ * root: new handshakes use the new ones, and open connections are unaffected. Thread-safe.
  */
 public final class ReloadableTls {
   /** Set it on every socket, engine or client: the contexts of the JDK would offer 1.2 too. */
@@ -22,14 +21,14 @@ public final class ReloadableTls {
   private final InstantSource clock;
   private final EndedRule ended;
 
-  /** Of one that takes no certificate that has ended. */
+  /** Creates an instance that rejects all expired certificates. */
   public ReloadableTls(NodeCertificate first, InstantSource clock) {
     this(first, clock, EndedRule.NOBODY);
   }
 
   /**
    * @param clock decides whether a peer's certificate is valid
-   * @param ended whose counts though it has ended, unless a context has a rule of its own for that
+   * @param ended which expired certificates are accepted, unless a context has its own rule
    */
   public ReloadableTls(NodeCertificate first, InstantSource clock, EndedRule ended) {
     this.key = new SwappableKey(first);
@@ -37,12 +36,12 @@ public final class ReloadableTls {
     this.ended = ended;
   }
 
-  /** What new handshakes show. */
+  /** The certificate that new handshakes present. */
   public NodeCertificate certificate() {
     return key.current();
   }
 
-  /** New handshakes show this certificate and trust its root. */
+  /** New handshakes present this certificate and trust its root. */
   public void replace(NodeCertificate next) {
     key.replace(next);
   }
@@ -55,28 +54,28 @@ public final class ReloadableTls {
     return context(rule, ended);
   }
 
-  /** The same, with a rule of its own for certificates that have ended. */
+  /** Returns a context with its own rule for expired certificates. */
   public SSLContext context(PeerRule rule, EndedRule whose) {
     return context(
         new KeyManager[] {key},
         new SwarmTrust(() -> certificate().root(), ours(rule), whose, clock));
   }
 
-  /** For the Raft port: the same, but for the certificates whose keys are refused. */
+  /** Returns the context of the Raft port, which also rejects {@code refused} certificates. */
   public SSLContext logContext(PeerRule rule, Predicate<X509Certificate> refused) {
     return context(
         new KeyManager[] {key},
         new SwarmTrust(() -> certificate().root(), ours(rule), ended, clock).refusing(refused));
   }
 
-  /** For the cluster port: any node of the swarm, and the clients that pass the test. */
+  /** Returns the cluster port's context, which accepts all nodes and the matching clients. */
   SSLContext clusterPortContext(Predicate<X509Certificate> clients) {
     SwarmTrust nodes =
         new SwarmTrust(() -> certificate().root(), ours(PeerRule.MEMBER), EndedRule.ANYBODY, clock);
     return context(new KeyManager[] {key}, new ClusterPortTrust(nodes, clients));
   }
 
-  /** Another swarm may have been made from the same root. */
+  /** Adds a check of the cluster id, because another swarm may use the same root. */
   private PeerRule ours(PeerRule rule) {
     PeerRule sameCluster =
         peer ->

@@ -18,10 +18,10 @@ import java.time.Duration;
 /**
  * The requests between a restored manager and the nodes of its swarm. They accept expired
  * certificates, because the swarm may have been without managers for long. Calls block, and an
- * {@link IOException} has one line for people. Thread-safe.
+ * {@link IOException} has a one-line message for the user. Thread-safe.
  */
 public final class RestoreClient {
-  /** A first handshake is slow on a busy machine, and silence is taken for a lost manager. */
+  /** A first handshake is slow on a busy machine, and a timeout counts as a lost manager. */
   private static final Duration MANAGER = Duration.ofSeconds(4);
 
   /** A node queries managers before it answers, twice at most. */
@@ -44,19 +44,19 @@ public final class RestoreClient {
     this.nodes = new ManagerCall(own.context(PeerRule.MEMBER, EndedRule.ANYBODY), "", NODE);
   }
 
-  /** The manager at that host and port. */
+  /** Queries the identity and epoch of the manager at {@code address} (host and port). */
   public Answered manager(String address) throws IOException, InterruptedException {
     Identified peer = managers.at(address).getIdentified(Paths.EPOCH);
     return new Answered(
         new ManagerAddress(node(peer), address), read(peer.answer(), ManagerLife.class));
   }
 
-  /** Whether the manager at that host and port lists the key that this client shows. */
+  /** Whether the manager at {@code address} has this node's key on record. */
   public boolean isListed(String address) throws IOException, InterruptedException {
     return managers.at(address).get("/_ping").status() != UNAVAILABLE;
   }
 
-  /** Whose commands that node takes. */
+  /** Asks a node which managers it takes commands from. */
   public Followed followed(NodeId node, String address) throws IOException, InterruptedException {
     return read(from(node, nodes.at(address).getIdentified(Paths.FOLLOWED)), Followed.class);
   }

@@ -61,7 +61,7 @@ public final class RootCertificate {
     }
   }
 
-  /** As the API shows it on the cluster and on each node. */
+  /** The {@code TLSInfo} that the API shows on the cluster and on each node. */
   public TlsInfo tlsInfo() {
     return new TlsInfo(
         Optional.of(pem),
@@ -79,7 +79,7 @@ public final class RootCertificate {
     }
   }
 
-  /** When the chain ends. A root that an external CA has cross-signed may end before the node's. */
+  /** The chain's earliest expiry. An externally cross-signed root may expire before the leaf. */
   Instant lastValid(List<X509Certificate> chain) {
     return below(chain).stream()
         .map(one -> one.getNotAfter().toInstant())
@@ -97,7 +97,7 @@ public final class RootCertificate {
     return CertificateChains.below(certificates, chain);
   }
 
-  /** By which certificates name this issuer. A root that was brought along may have any. */
+  /** The key identifier that issued certificates refer to. A supplied root may define its own. */
   byte[] keyId() throws GeneralSecurityException, IOException {
     byte[] own = certificate().getExtensionValue(Extension.subjectKeyIdentifier.getId());
     SubjectKeyIdentifier id =

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 
-/** Makes a swarm's roots, and checks those that an operator brings along. Thread-safe. */
+/** Creates a swarm's root CAs, and validates those that an operator supplies. Thread-safe. */
 public final class Roots implements RootMaker {
-  /** In characters. Each node reports the root, and its object keeps it. */
+  /** The limit on a root's PEM text, in characters. Every node object stores a copy. */
   static final int LONGEST = 8_000;
 
   private static final int LEAST_RSA_BITS = 2_048;
@@ -40,7 +40,7 @@ public final class Roots implements RootMaker {
 
   private final ExternalSigner external;
 
-  /** For a node that has no certificate to show to an external CA. */
+  /** Creates an instance that presents no client certificate to external CAs. */
   public Roots(InstantSource clock) {
     this(clock, new ExternalSigner(Optional::empty, clock));
   }
@@ -51,9 +51,9 @@ public final class Roots implements RootMaker {
   }
 
   /**
-   * The root of a new swarm: the one that the settings bring along, or else a new one.
+   * Returns the root of a new swarm: the one in the settings, or else a generated one.
    *
-   * @throws RejectedException 400 if what they bring is unusable
+   * @throws RejectedException 400 if the supplied root is unusable
    */
   public NewCluster.Authority first(CaConfig asked) {
     Root first = desired(asked, List.of(), asked.signingCaCert().orElse(""));
@@ -91,9 +91,7 @@ public final class Roots implements RootMaker {
     }
   }
 
-  /**
-   * CAs that the swarm depends on already are not tried: tokens must rotate while those are away.
-   */
+  /** Skips CAs that the swarm already depends on: tokens must rotate even while they are down. */
   private void requireSigner(Cluster cluster, CaConfig asked, Root root, String which) {
     if (!root.key().isEmpty()) {
       return;
@@ -176,8 +174,8 @@ public final class Roots implements RootMaker {
   }
 
   /**
-   * @param known those that the swarm has: no answer shows their keys, so none need be sent. One
-   *     loses its key only to an external CA
+   * @param known the swarm's roots. The API never returns their keys, so a request may omit them. A
+   *     root's key is dropped only if an external CA takes over
    */
   private Root desired(CaConfig asked, List<Root> known, String presentPem) {
     String pem = asked.signingCaCert().orElse("");
@@ -255,7 +253,7 @@ public final class Roots implements RootMaker {
                 certificate.getNotBefore().toInstant(), certificate.getNotAfter().toInstant()));
   }
 
-  /** Whatever else nodes would refuse is found here, before one of them depends on it. */
+  /** Issues and verifies a test certificate, to find faults before a node depends on the root. */
   private static void tryOut(CertificateAuthority signer, String links, RootCertificate trusted)
       throws GeneralSecurityException {
     NodeKey key = NodeKey.generate();

@@ -6,11 +6,11 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
-/** Recognises a machine that asks again because it did not hear the answer. */
+/** Recognizes by its key a node that retries a request after a lost response. */
 public final class SameKey {
   private SameKey() {}
 
-  /** Whether a certificate was issued for the key of this request; never for unreadable text. */
+  /** Matches certificates issued for the request's key. A malformed request matches none. */
   public static Predicate<X509Certificate> as(String requestPem) {
     try {
       byte[] requested = Pem.request(requestPem).getSubjectPublicKeyInfo().getEncoded();

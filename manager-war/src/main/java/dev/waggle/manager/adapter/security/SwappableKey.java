@@ -12,13 +12,13 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the newest certificate. A handshake asks three times (alias, chain, key); the alias is the
- * generation, so that a swap in between never pairs an old chain with a new key.
+ * Presents the newest certificate. A handshake asks three times (alias, chain, key); the alias is
+ * the generation, so that a swap in between never pairs an old chain with a new key.
  */
 final class SwappableKey extends X509ExtendedKeyManager {
   private record Generation(String alias, NodeCertificate certificate) {}
 
-  /** Newest first; the one before it serves the handshakes under way. */
+  /** Newest first. The previous generation serves the handshakes in progress. */
   private volatile List<Generation> generations;
 
   private long count;

@@ -13,9 +13,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Trusts what the swarm's root has signed, is valid now and passes the rule. What is not, has ended
- * mostly, counts for those whom another rule accepts. No host name is checked: addresses change,
- * who a node is stands in its certificate.
+ * Trusts certificates that the swarm's root signed, that are valid now and that pass the peer rule.
+ * An {@link EndedRule} may waive the validity period. Host names are not checked: addresses change,
+ * and the certificate's subject identifies the node.
  */
 final class SwarmTrust extends X509ExtendedTrustManager {
   private final Supplier<RootCertificate> root;
@@ -62,7 +62,7 @@ final class SwarmTrust extends X509ExtendedTrustManager {
     }
   }
 
-  /** The time at which its signer is checked: now, or its first or last valid day. */
+  /** The time to verify the chain at: now, or the nearest valid instant if expiry is waived. */
   private Instant asOf(List<X509Certificate> chain, Instant now) throws CertificateException {
     Instant valid = chain.isEmpty() ? now : nearest(chain.get(0), now);
     boolean counts =
@@ -113,7 +113,7 @@ final class SwarmTrust extends X509ExtendedTrustManager {
     check(List.of(chain));
   }
 
-  /** Names no one: the swarm's own clients know which certificate to show. */
+  /** Returns no issuers: the swarm's own clients know which certificate to present. */
   @Override
   public X509Certificate[] getAcceptedIssuers() {
     return new X509Certificate[0];

@@ -1,4 +1,4 @@
-/** Who may join: the swarm's CA, its join tokens, and the mutual TLS that both lead to. */
+/** Node authentication: the swarm's CA, join tokens and mutual TLS. */
 @NullMarked
 package dev.waggle.manager.adapter.security;
 

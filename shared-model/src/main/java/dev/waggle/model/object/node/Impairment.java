@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What is wrong with a node that has overlay networks, as far as other nodes and the allocator must
- * heed it. An older manager drops it, and the next leader of this version finds it out again.
+ * The networking faults of a node that other nodes and the allocator must account for. An older
+ * manager drops this record, and the next leader of this version detects the faults again.
  *
- * @param blind whether its engine does not answer, so that nobody sees its tasks end
- * @param broken networks that do not work on it, by its own word
- * @param lastTable present while it does not follow the network table
+ * @param blind whether the node's engine does not answer, so that task exits go unnoticed
+ * @param broken the networks that the node reports as not working
+ * @param lastTable present while the node lags behind the network table
  */
 @RecordBuilder
 public record Impairment(boolean blind, List<NetworkId> broken, Optional<LastTable> lastTable)
@@ -26,12 +26,12 @@ public record Impairment(boolean blind, List<NetworkId> broken, Optional<LastTab
   }
 
   /**
-   * What the node's kernel may still send traffic to.
+   * The addresses and VNIs to which a lagging node's kernel may still send traffic.
    *
-   * @param index of the log when the node was found to be behind
-   * @param sinceMillis cluster time of the last sign that it followed the table
-   * @param sealed false once it is sent tables again, which may have other numbers, too
-   * @param numbers by their space, as runs: addresses and VNIs
+   * @param index the log index at which the node was found to lag
+   * @param sinceMillis cluster time at which the node was last known to be up to date
+   * @param sealed false once the node is sent tables again, and so may learn further numbers
+   * @param numbers ranges of addresses and VNIs, by number space
    */
   @RecordBuilder
   public record LastTable(long index, long sinceMillis, boolean sealed, Map<String, String> numbers)
@@ -41,7 +41,6 @@ public record Impairment(boolean blind, List<NetworkId> broken, Optional<LastTab
     }
   }
 
-  /** Of a node for which none is stored, {@link #NONE}. */
   public static Impairment of(Node node) {
     return node.bookkeeping().impairment().orElse(NONE);
   }

@@ -1,4 +1,4 @@
 package dev.waggle.model.object.node;
 
-/** What the other managers see of a manager; only in answers. */
+/** A manager's Raft status. Computed for API responses, and not stored. */
 public record ManagerStatus(boolean leader, Reachability reachability, String addr) {}

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node's part in overlay networks: what it has reported, and what the allocator gave it.
+ * A node's overlay network state: what it reported, and what the allocator assigned to it.
  *
- * @param number 1 to 65,534 for the node's life; 0 until it first carries networks
- * @param shares by the id of a network, in CIDR form: its one address on ingress, its slice of an
- *     attachable network
+ * @param number 1 to 65,534, fixed once assigned; 0 until the node can run overlay networks
+ * @param shares by network id, in CIDR form: the node's one address on ingress, or its address
+ *     slice of an attachable network
  * @param leases the addresses of its standalone containers outside of its slices
- * @param recalled the networks that are short of addresses, so that it is to have no slice of them
+ * @param recalled the networks that are short of addresses, so that the node gets no slice of them
  */
 @RecordBuilder
 public record NodeNetwork(
@@ -34,23 +34,23 @@ public record NodeNetwork(
     recalled = Copies.of(recalled);
   }
 
-  /** Of a node without leases. */
   public NodeNetwork(Reported reported, int number, Map<String, String> shares) {
     this(reported, number, shares, List.of(), List.of());
   }
 
   /**
-   * What a new leader must know of the node before it has heard from it.
+   * The node's last network report, stored so that a new leader has it before the next heartbeat.
    *
-   * @param carries whether tasks on overlay networks can run there now
-   * @param lack why they cannot, and what to type
-   * @param local whether it is in local mode
-   * @param address of its data path
-   * @param mtu of that link, in bytes
-   * @param used subnets that its host has for other ends
-   * @param stopping tasks that it stops of its own accord
-   * @param leases empty if its version has none
-   * @param shared those of {@code used} that an overlay network may overlap all the same
+   * @param carries whether the node can run tasks on overlay networks now
+   * @param lack why it cannot, and the command that fixes it
+   * @param local whether the node is in local mode
+   * @param address its data path address
+   * @param mtu the MTU of that link, in bytes
+   * @param used subnets that the host uses for other purposes
+   * @param guests its standalone containers
+   * @param stopping tasks that the node itself is stopping
+   * @param leases empty if the node's version does not support leases
+   * @param shared the subnets of {@code used} that an overlay network may still overlap
    */
   @RecordBuilder
   public record Reported(
@@ -75,14 +75,14 @@ public record NodeNetwork(
       guests = Copies.of(guests);
     }
 
-    /** Whether its host has addresses of the subnet for ends that rule out an overlay on it. */
+    /** Whether the host uses addresses of the subnet in a way that rules out an overlay on it. */
     public boolean uses(Subnet subnet) {
       return used.stream()
           .anyMatch(one -> subnet.overlaps(Subnet.of(one)) && !shared.contains(one));
     }
   }
 
-  /** A container on attachable networks that is no task. */
+  /** A standalone container on attachable networks. */
   public record Guest(
       String id, List<GuestAddress> addresses, List<String> names, List<String> nameservers) {
     public Guest {
@@ -92,7 +92,7 @@ public record NodeNetwork(
     }
   }
 
-  /** A guest's place on one network. */
+  /** A standalone container's address on one network. */
   public record GuestAddress(
       NetworkId network, String ip, Optional<String> mac, List<String> aliases) {
     public GuestAddress {

@@ -3,7 +3,7 @@ package dev.waggle.model.object.node;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Whether a node answers. */
+/** A node's liveness, as the managers see it. */
 public enum NodeState {
   UNKNOWN("unknown"),
   DOWN("down"),
@@ -16,12 +16,10 @@ public enum NodeState {
     this.apiName = apiName;
   }
 
-  /** The word of the API. */
   public String apiName() {
     return apiName;
   }
 
-  /** The constant of an API word, in any case; empty for a word that is not known. */
   public static Optional<NodeState> fromApi(String word) {
     return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
   }

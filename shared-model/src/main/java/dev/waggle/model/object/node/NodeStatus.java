@@ -3,7 +3,7 @@ package dev.waggle.model.object.node;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
-/** Whether a node answers, why not, and its address without port. */
+/** A node's state, the reason for it, and the node's address without port. */
 @RecordBuilder
 public record NodeStatus(NodeState state, Optional<String> message, Optional<String> addr)
     implements NodeStatusBuilder.With {

@@ -3,11 +3,11 @@ package dev.waggle.model.object.node;
 import java.util.Optional;
 
 /**
- * What a pin's label does not say. Most pins have none, and an older leader drops it.
+ * Details of a label that pins data to a node. Most pins have none, and an older leader drops them.
  *
- * @param path of the data on the node, if it is a directory or a file
+ * @param path the data's path on the node, if it is a directory or a file
  * @param unwritten whether the data may not exist yet, so that a task may create it
- * @param manual whether an operator has set it for data to come, so that it stays without a user
+ * @param manual whether an operator set the pin for future data, so that it stays while unused
  */
 public record PinNote(Optional<String> path, boolean unwritten, boolean manual) {
   public static final PinNote NONE = new PinNote(Optional.empty(), false, false);

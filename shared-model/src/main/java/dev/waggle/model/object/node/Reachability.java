@@ -12,7 +12,6 @@ public enum Reachability {
     this.apiName = apiName;
   }
 
-  /** The word of the API. */
   public String apiName() {
     return apiName;
   }

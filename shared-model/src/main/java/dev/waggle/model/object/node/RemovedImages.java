@@ -1,7 +1,7 @@
 package dev.waggle.model.object.node;
 
 /**
- * All that a node's clean-up has removed. A total may be reported any number of times.
+ * The running total of images that a node's clean-up removed. Reporting it is idempotent.
  *
  * @param bytes the images' sizes, so a shared layer counts for each
  */
@@ -12,7 +12,7 @@ public record RemovedImages(long count, long bytes) {
     return new RemovedImages(count + 1, bytes + size);
   }
 
-  /** What was added to that total. A node that has lost its file counts from 0 again. */
+  /** Returns the increase since {@code before}. A node that lost its file restarts from 0. */
   public RemovedImages since(RemovedImages before) {
     return count > before.count && bytes >= before.bytes
         ? new RemovedImages(count - before.count, bytes - before.bytes)

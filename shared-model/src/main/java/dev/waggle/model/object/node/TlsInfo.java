@@ -2,17 +2,16 @@ package dev.waggle.model.object.node;
 
 import java.util.Optional;
 
-/** Whom a node trusts: PEM text, subject and public key of the issuer as base64 of DER. */
+/** A node's trust root as PEM, and its issuer's subject and public key as base64 of DER. */
 public record TlsInfo(
     Optional<String> trustRoot,
     Optional<String> certIssuerSubject,
     Optional<String> certIssuerPublicKey) {
 
-  /** Not known. */
   public static final TlsInfo EMPTY =
       new TlsInfo(Optional.empty(), Optional.empty(), Optional.empty());
 
-  /** The same issuer with another root. */
+  /** Returns a copy with another trust root. */
   public TlsInfo trusting(String rootPem) {
     return new TlsInfo(Optional.of(rootPem), certIssuerSubject, certIssuerPublicKey);
   }

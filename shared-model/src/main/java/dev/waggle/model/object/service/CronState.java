@@ -11,11 +11,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How far the schedule of a job is.
+ * The progress of a cron job's schedule.
  *
- * @param countedTo no instant up to this one is ever due again, whoever leads
- * @param next the first instant after that
- * @param past the last runs that have ended or have not begun, oldest first
+ * @param countedTo all scheduled times up to this one are handled, so no leader repeats them
+ * @param next the next scheduled time
+ * @param past the last finished, skipped or missed runs, oldest first
  * @param clockWasWrongAt when {@code countedTo} was found far ahead of the clock, and set back
  */
 @RecordBuilder
@@ -61,7 +61,7 @@ public record CronState(
     }
   }
 
-  /** What became of an instant. */
+  /** The outcome of a scheduled run. */
   public enum Result {
     COMPLETED,
     FAILED,

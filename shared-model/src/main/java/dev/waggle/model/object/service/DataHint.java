@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the scheduler must know of the data of a task. An older leader drops it, and the nodes are
- * then asked again.
+ * The scheduler's hints about a task's local data. An older leader drops them, and the nodes are
+ * then queried again.
  *
- * @param lastNode where the slot has last run; tried first if nothing is pinned
- * @param searched whether the nodes were asked for its data that has no pin
- * @param obstacle why their answers decide nothing
- * @param kept the anonymous volumes of its slot, which are searched for if their pins are gone
+ * @param lastNode where the slot last ran; tried first if nothing is pinned
+ * @param searched whether the nodes were queried for the task's unpinned data
+ * @param obstacle why their answers are inconclusive
+ * @param kept the slot's anonymous volumes, which are searched for if their pins are gone
  */
 @RecordBuilder
 public record DataHint(
@@ -26,7 +26,7 @@ public record DataHint(
     kept = Copies.of(kept);
   }
 
-  /** Whether its data without a pin is known to be new. */
+  /** Whether the task's unpinned data is known not to exist yet. */
   public boolean isNew() {
     return searched && obstacle.isEmpty();
   }

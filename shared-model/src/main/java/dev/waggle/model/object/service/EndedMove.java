@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A move of the rebalancer that is over.
+ * A finished task move of the rebalancer.
  *
  * @param text what happened, with the names of the nodes
- * @param failedOn the target, if it was to blame
+ * @param failedOn the target node, if the move failed because of it
  * @param atMillis cluster time
  */
 public record EndedMove(String text, Optional<NodeId> failedOn, Instant at, long atMillis) {}

@@ -16,7 +16,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** How a service is really reached: what the allocator gave. */
+/** A service's allocated endpoint: its published ports and virtual IPs. */
 @RecordBuilder
 public record Endpoint(
     EndpointSpec spec, Optional<List<PortConfig>> ports, Optional<List<VirtualIp>> virtualIps)
@@ -26,21 +26,15 @@ public record Endpoint(
     virtualIps = virtualIps.map(Copies::of);
   }
 
-  /** Nothing asked, nothing given. */
   public static final Endpoint EMPTY =
       new Endpoint(EndpointSpec.EMPTY, Optional.empty(), Optional.empty());
 
-  /**
-   * Of a service that has been given nothing yet: exactly as it asked, and nothing at all without a
-   * port or a network through which it could be reached.
-   */
+  /** Returns a service's endpoint before allocation. It is empty without ports and networks. */
   public static Endpoint asAskedBy(ServiceSpec spec) {
     return EMPTY.changedTo(spec);
   }
 
-  /**
-   * The same with what was given before: VIPs, and the numbers of ports that the spec leaves open.
-   */
+  /** Returns the endpoint for a new spec, keeping the VIPs and dynamically allocated ports. */
   public Endpoint changedTo(ServiceSpec service) {
     EndpointSpec asked = service.endpointSpec().orElse(EndpointSpec.EMPTY);
     Optional<List<PortConfig>> wanted = asked.ports().filter(all -> !all.isEmpty());
@@ -80,7 +74,7 @@ public record Endpoint(
     return List.of(port.name().orElse(""), port.protocolOrDefault(), port.targetPortOrZero());
   }
 
-  /** Its address there, in CIDR form. */
+  /** The service's virtual IP on the network, in CIDR form. */
   public Optional<String> vipOn(NetworkId network) {
     return virtualIpsOrEmpty().stream()
         .filter(vip -> vip.networkId().equals(network.value()))

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A spec, or a run of a job, waits for the services that it depends on.
+ * Holds back a service's new spec, or a job's run, until its dependencies are ready.
  *
  * @param unwritten dependencies that the same deploy may still change
  * @param writtenAtMillis cluster time of the last write that was held
@@ -18,13 +18,13 @@ public record Hold(Previous previous, Instant since, List<String> unwritten, lon
     unwritten = Copies.of(unwritten);
   }
 
-  /** What the service's previous spec is meanwhile. Unless it serves, new tasks get no node. */
+  /** The previous spec's role during a hold. Unless it serves, new tasks are not scheduled. */
   public enum Previous {
-    /** No spec was ever let go, or the service is a job. */
+    /** No spec was ever released from a hold, or the service is a job. */
     NONE,
-    /** The last that was let go; it has no tasks. */
+    /** The previous spec is the last one released, and has no tasks. */
     STOPPED,
-    /** The last that was let go; tasks are made from it. */
+    /** The previous spec is the last one released, and tasks are still created from it. */
     SERVES
   }
 }

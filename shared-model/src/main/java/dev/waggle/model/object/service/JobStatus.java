@@ -3,5 +3,5 @@ package dev.waggle.model.object.service;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Which run of a job is the present one. */
+/** A job's current iteration, and when it started. */
 public record JobStatus(JobIteration jobIteration, Optional<Instant> lastExecution) {}

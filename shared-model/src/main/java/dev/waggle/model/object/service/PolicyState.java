@@ -10,11 +10,11 @@ import java.util.Optional;
  * The policies in force for a service, and what they have done. A service that an older version has
  * stored has none, whatever its labels say.
  *
- * @param writtenOver the version over which its spec was last written: all later ones have it
- * @param moves those of the rebalancer that have ended, oldest first
+ * @param writtenOver the service's version just before its spec was last written
+ * @param moves the rebalancer's finished moves, oldest first
  * @param runClosed its stack was rolled back, so the job gets no task until its next run
- * @param scaleSteps the newest first
- * @param beyondMax it has long needed more replicas than its range allows
+ * @param scaleSteps the autoscaler's steps, newest first
+ * @param beyondMax whether the service has long needed more replicas than its autoscale maximum
  */
 @RecordBuilder
 public record PolicyState(

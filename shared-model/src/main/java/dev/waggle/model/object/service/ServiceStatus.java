@@ -1,4 +1,4 @@
 package dev.waggle.model.object.service;
 
-/** Numbers of tasks; only in answers. */
+/** A service's task counts. Computed for API responses, and not stored. */
 public record ServiceStatus(long runningTasks, long desiredTasks, long completedTasks) {}

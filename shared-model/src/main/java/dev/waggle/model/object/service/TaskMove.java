@@ -3,11 +3,11 @@ package dev.waggle.model.object.service;
 import dev.waggle.model.id.TaskId;
 
 /**
- * A task was made to take over from another one of its slot, which runs on until then.
+ * Marks a task that replaces the task {@code from} of its slot, which runs until the takeover.
  *
- * @param drain whether the other's node was drained. An older leader drops the move, and stops the
- *     other at once; so a drain needs no format
- * @param open whether the move is under way
+ * @param drain whether the old task's node was drained. An older leader drops the move and stops
+ *     the old task at once, so drains need no new state format
+ * @param open whether the move is in progress
  */
 public record TaskMove(TaskId from, boolean drain, boolean open) {
   public TaskMove closed() {

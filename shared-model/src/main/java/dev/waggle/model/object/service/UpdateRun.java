@@ -4,14 +4,13 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.OptionalLong;
 
 /**
- * A rolling update, or its rollback, from the command that asks for it until it is completed or
- * paused. An update that overtakes another one is a run of its own.
+ * One rolling update or rollback, from its request until it completes or pauses. An update that
+ * interrupts another is a new run.
  *
- * @param number version of the service over which the spec was written that the run brings; no two
- *     runs of a service have the same
- * @param slots how many slots had to be put right when it began; empty until then
- * @param begunAtMillis when it began, in cluster time; empty until then, and where a manager of an
- *     older release began it
+ * @param number the service's version just before the run's spec was written; unique per service
+ * @param slots how many slots were outdated when the run began; empty until then
+ * @param begunAtMillis when the run began, in cluster time; empty until then, and if a manager of
+ *     an older version began it
  */
 @RecordBuilder
 public record UpdateRun(long number, OptionalLong slots, OptionalLong begunAtMillis)

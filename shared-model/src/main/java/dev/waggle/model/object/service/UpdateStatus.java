@@ -4,7 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;
 
-/** How far a rolling update is. */
+/** The progress of a rolling update. */
 @RecordBuilder
 public record UpdateStatus(
     UpdateState state, Optional<Instant> startedAt, Optional<Instant> completedAt, String message)

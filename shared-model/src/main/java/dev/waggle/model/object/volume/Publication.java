@@ -12,9 +12,9 @@ import java.util.OptionalLong;
  * A cluster volume on one node, from before it is attached until after it is detached.
  *
  * @param storageNode the plugin's id of the node, which is still needed when the node is gone
- * @param ticket new with each phase, so that a late answer ends no later one
+ * @param ticket a new id for each phase, so that a late answer cannot end a later phase
  * @param stopMillis the longest stop grace period of its tasks
- * @param freeAtMillis if its node was removed: when the tasks have had that time
+ * @param freeAtMillis if its node was removed: when that grace period ends
  * @param failure of the last call in this phase
  */
 @RecordBuilder
@@ -33,10 +33,10 @@ public record Publication(
     context = Copies.of(context);
   }
 
-  /** In their order. */
+  /** The phases of a publication, in order. */
   public enum Phase {
     ATTACHING,
-    /** In a new epoch. Unlike with ATTACHING, the node may have mounted the volume. */
+    /** Attaching again in a new epoch. Unlike in ATTACHING, the volume may be mounted. */
     REATTACHING,
     PUBLISHED,
     UNMOUNTING,
@@ -46,8 +46,8 @@ public record Publication(
   /**
    * The one task that may use the volume, or write to it.
    *
-   * @param task empty for one that a restored state may not know
-   * @param ended as the managers see it: the node has yet to confirm that
+   * @param task empty if the holder may be a task that a restored state does not know
+   * @param ended whether the managers consider the task ended; the node has yet to confirm it
    */
   public record Holder(Optional<TaskId> task, String ticket, boolean ended) {}
 

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Settings of the certificate authority. Certificate and key are written only. */
+/** Settings of the certificate authority. Certificate and key are write-only. */
 @RecordBuilder
 public record CaConfig(
     Optional<Duration> nodeCertExpiry,
@@ -21,10 +21,9 @@ public record CaConfig(
     externalCas = externalCas.map(Copies::of);
   }
 
-  /** Life of a certificate if nothing is said: 90 days. */
+  /** The default lifetime of a node certificate: 90 days. */
   public static final Duration DEFAULT_EXPIRY = Duration.ofHours(2160);
 
-  /** What holds in a new cluster. */
   public static final CaConfig DEFAULT =
       new CaConfig(
           Optional.of(DEFAULT_EXPIRY),
@@ -34,7 +33,7 @@ public record CaConfig(
           Optional.empty(),
           Extra.NONE);
 
-  /** This without certificate and key, which no answer shows. */
+  /** Returns a copy without certificate and key, which API responses never show. */
   public CaConfig withoutSigningKey() {
     return with().signingCaCert(Optional.empty()).signingCaKey(Optional.empty()).build();
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the operator wants of the cluster. */
+/** The user-defined settings of the cluster. */
 @RecordBuilder
 public record ClusterSpec(
     Optional<String> name,
@@ -26,7 +26,7 @@ public record ClusterSpec(
     labels = labels.map(Copies::of);
   }
 
-  /** What holds in a new cluster. */
+  /** The settings of a new cluster. */
   public static final ClusterSpec DEFAULT =
       new ClusterSpec(
           Optional.of("default"),
@@ -39,12 +39,12 @@ public record ClusterSpec(
           Optional.of(new EncryptionConfig(Optional.of(false), Extra.NONE)),
           Extra.NONE);
 
-  /** Finished tasks kept per slot: the default if not said, negative keeps all. */
+  /** The number of finished tasks kept per slot; 0 if unset. A negative value keeps all. */
   public long taskHistoryRetentionLimit() {
     return orchestration.flatMap(OrchestrationConfig::taskHistoryRetentionLimit).orElse(0L);
   }
 
-  /** Time between heartbeats of agents as the API counts it; 5 s if unset. */
+  /** The heartbeat period as set through the API; 5 s if unset. */
   public Duration heartbeatPeriod() {
     return dispatcher
         .flatMap(DispatcherConfig::heartbeatPeriod)
@@ -52,7 +52,7 @@ public record ClusterSpec(
         .orElse(Duration.ofSeconds(5));
   }
 
-  /** Life of a node's certificate; 90 days if unset. */
+  /** The lifetime of a node's certificate; 90 days if unset. */
   public Duration nodeCertExpiry() {
     return caConfig
         .flatMap(CaConfig::nodeCertExpiry)
@@ -64,7 +64,7 @@ public record ClusterSpec(
     return caConfig.flatMap(CaConfig::externalCas).orElse(List.of());
   }
 
-  /** For the tasks of services that name none. */
+  /** The log driver for services that specify none. */
   public Optional<Driver> defaultLogDriver() {
     return taskDefaults.flatMap(TaskDefaults::logDriver).filter(Driver::saysSomething);
   }

@@ -17,15 +17,15 @@ public record ExternalCa(
   }
 
   /**
-   * Whether it signs for that root.
+   * Whether this CA signs for {@code rootPem}.
    *
-   * @param presentPem the swarm's root, which counts if this names none
+   * @param presentPem the swarm's current root, assumed if this CA has no {@code caCert}
    */
   public boolean signsFor(String rootPem, String presentPem) {
     return body(caCert.filter(pem -> !pem.isEmpty()).orElse(presentPem)).equals(body(rootPem));
   }
 
-  /** This with a root, unless it names one. */
+  /** Returns a copy whose {@code caCert} defaults to {@code rootPem}. */
   public ExternalCa orFor(String rootPem) {
     return new ExternalCa(
         protocol,
@@ -35,7 +35,7 @@ public record ExternalCa(
         extra);
   }
 
-  /** A file may have other line ends, and text around its certificate. */
+  /** Strips whitespace and the text around a certificate, so that PEM texts can be compared. */
   private static String body(String pem) {
     int begin = Math.max(0, pem.indexOf("-----BEGIN"));
     return pem.substring(begin, Math.max(begin, pem.lastIndexOf("-----END"))).replaceAll("\\s", "");

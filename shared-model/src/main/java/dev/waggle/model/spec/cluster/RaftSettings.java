@@ -3,7 +3,7 @@ package dev.waggle.model.spec.cluster;
 import dev.waggle.model.meta.Extra;
 import java.util.Optional;
 
-/** Settings of the log; ticks are seconds. */
+/** The Raft settings. A tick is one second. */
 public record RaftSettings(
     Optional<Long> snapshotInterval,
     Optional<Long> keepOldSnapshots,
@@ -12,7 +12,6 @@ public record RaftSettings(
     Optional<Long> heartbeatTick,
     Extra extra) {
 
-  /** What holds in a new cluster. */
   public static final RaftSettings DEFAULT =
       new RaftSettings(
           Optional.of(10_000L),

@@ -4,5 +4,5 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.spec.Driver;
 import java.util.Optional;
 
-/** Defaults for tasks; accepted and never stored. */
+/** Cluster-wide defaults for tasks. */
 public record TaskDefaults(Optional<Driver> logDriver, Extra extra) {}

@@ -3,7 +3,7 @@ package dev.waggle.model.spec.container;
 import dev.waggle.model.meta.Extra;
 import java.util.Optional;
 
-/** Use of a config by a container; identity and name belong together. */
+/** A container's reference to a config. Id and name must be of the same config. */
 public record ConfigReference(
     Optional<FileTarget> file,
     Optional<RuntimeTarget> runtime,

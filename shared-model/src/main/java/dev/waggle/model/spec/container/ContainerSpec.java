@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a container is made from. */
+/** The spec of a task's container. */
 @RecordBuilder
 public record ContainerSpec(
     Optional<String> image,
@@ -58,10 +58,9 @@ public record ContainerSpec(
     ulimits = ulimits.map(Copies::of);
   }
 
-  /** Time between the stop signal and the kill if the spec says none. */
+  /** The default time between the stop signal and the kill. */
   public static final Duration DEFAULT_STOP_GRACE_PERIOD = Duration.ofSeconds(10);
 
-  /** Nothing said. */
   public static final ContainerSpec EMPTY =
       ContainerSpecBuilder.builder().extra(Extra.NONE).build();
 

@@ -3,7 +3,7 @@ package dev.waggle.model.spec.container;
 import dev.waggle.model.meta.Extra;
 import java.util.Optional;
 
-/** The file in a container that shows a secret or config; mode as a decimal number. */
+/** The file as which a container sees a secret or config. The mode is a decimal number. */
 public record FileTarget(
     Optional<String> name,
     Optional<String> uid,

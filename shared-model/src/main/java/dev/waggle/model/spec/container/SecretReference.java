@@ -3,7 +3,7 @@ package dev.waggle.model.spec.container;
 import dev.waggle.model.meta.Extra;
 import java.util.Optional;
 
-/** Use of a secret by a container; identity and name belong together. */
+/** A container's reference to a secret. Id and name must be of the same secret. */
 public record SecretReference(
     Optional<FileTarget> file,
     Optional<String> secretId,

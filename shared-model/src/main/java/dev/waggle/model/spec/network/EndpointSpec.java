@@ -14,7 +14,6 @@ public record EndpointSpec(Optional<String> mode, Optional<List<PortConfig>> por
     ports = ports.map(Copies::of);
   }
 
-  /** Nothing said. */
   public static final EndpointSpec EMPTY =
       new EndpointSpec(Optional.empty(), Optional.empty(), Extra.NONE);
 

@@ -16,13 +16,12 @@ public record IpamConfig(
     auxiliaryAddresses = auxiliaryAddresses.map(Copies::of);
   }
 
-  /** Without auxiliary addresses. */
   public IpamConfig(
       Optional<String> subnet, Optional<String> range, Optional<String> gateway, Extra extra) {
     this(subnet, range, gateway, Optional.empty(), extra);
   }
 
-  /** By their names, the addresses that are not handed out. */
+  /** The reserved addresses, by name. */
   public Map<String, String> auxiliaryOrEmpty() {
     return auxiliaryAddresses.orElse(Map.of());
   }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Use of a network: the identity once stored, before that perhaps its name. */
+/** An attachment to a network. A request may give the target's name; the id is stored. */
 @RecordBuilder
 public record NetworkAttachmentConfig(
     Optional<String> target,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the user wants of a network. */
+/** The user-defined part of a network. */
 @RecordBuilder
 public record NetworkSpec(
     Optional<String> name,
@@ -47,7 +47,7 @@ public record NetworkSpec(
     return internal.orElse(false);
   }
 
-  /** A subnet is enough: {@code docker stack deploy} cannot send the flag. */
+  /** An IPv6 subnet implies IPv6, because {@code docker stack deploy} cannot send the flag. */
   public boolean asksForIpv6() {
     return ipv6Enabled.orElse(false)
         || ipamOptions.flatMap(IpamOptions::configs).orElse(List.of()).stream()

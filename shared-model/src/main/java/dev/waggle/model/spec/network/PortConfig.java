@@ -26,12 +26,12 @@ public record PortConfig(
     return targetPort.orElse(0L);
   }
 
-  /** The port outside; 0 leaves the choice to the manager. */
+  /** The published port; 0 leaves the choice to the manager. */
   public long publishedPortOrZero() {
     return publishedPort.orElse(0L);
   }
 
-  /** Whether the manager has yet to choose the port outside. */
+  /** Whether the manager has yet to choose the published port. */
   public boolean isDynamic() {
     return publishedPortOrZero() == 0 && publishModeOrDefault() == PublishMode.INGRESS;
   }

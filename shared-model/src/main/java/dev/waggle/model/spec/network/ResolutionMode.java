@@ -7,7 +7,7 @@ import java.util.Optional;
 public enum ResolutionMode {
   /** One virtual address. */
   VIP("vip"),
-  /** The addresses of the tasks in turn. */
+  /** DNS round robin over the tasks' addresses. */
   DNSRR("dnsrr");
 
   private final String apiName;
@@ -16,12 +16,10 @@ public enum ResolutionMode {
     this.apiName = apiName;
   }
 
-  /** The word of the API. */
   public String apiName() {
     return apiName;
   }
 
-  /** The constant of an API word, in any case; empty for a word that is not known. */
   public static Optional<ResolutionMode> fromApi(String word) {
     return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
   }

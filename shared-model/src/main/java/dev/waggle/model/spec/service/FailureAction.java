@@ -15,12 +15,10 @@ public enum FailureAction {
     this.apiName = apiName;
   }
 
-  /** The word of the API. */
   public String apiName() {
     return apiName;
   }
 
-  /** The constant of an API word, in any case; empty for a word that is not known. */
   public static Optional<FailureAction> fromApi(String word) {
     return Arrays.stream(values()).filter(v -> v.apiName.equalsIgnoreCase(word)).findFirst();
   }

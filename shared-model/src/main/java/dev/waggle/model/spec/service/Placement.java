@@ -22,7 +22,6 @@ public record Placement(
     platforms = platforms.map(Copies::of);
   }
 
-  /** On every node. */
   public static final Placement ANYWHERE =
       new Placement(
           Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Extra.NONE);
@@ -39,7 +38,7 @@ public record Placement(
     return platforms.orElse(List.of());
   }
 
-  /** Tasks of the service on one node; 0 is without limit. */
+  /** The limit on the service's tasks per node; 0 means unlimited. */
   public long maxReplicasOrZero() {
     return maxReplicas.orElse(0L);
   }

@@ -3,5 +3,5 @@ package dev.waggle.model.spec.service;
 import dev.waggle.model.meta.Extra;
 import java.util.Optional;
 
-/** What to prefer among the nodes that fit. */
+/** A scheduling preference among the eligible nodes. */
 public record PlacementPreference(Optional<SpreadOver> spread, Extra extra) {}

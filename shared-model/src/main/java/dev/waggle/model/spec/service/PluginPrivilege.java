@@ -5,7 +5,7 @@ import dev.waggle.model.meta.Extra;
 import java.util.List;
 import java.util.Optional;
 
-/** What a plugin asks for. */
+/** A privilege that a plugin requests. */
 public record PluginPrivilege(
     Optional<String> name,
     Optional<String> description,

@@ -5,7 +5,7 @@ import dev.waggle.model.meta.Extra;
 import java.util.List;
 import java.util.Optional;
 
-/** A plugin as a task; known so that it can be refused. */
+/** The spec of a plugin task. It is parsed only so that it can be refused. */
 public record PluginSpec(
     Optional<String> name,
     Optional<String> remote,

@@ -5,7 +5,7 @@ import dev.waggle.model.spec.Resources;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 
-/** What a task may use at most and what is kept free for it. */
+/** A task's resource limits and reservations. */
 @RecordBuilder
 public record ResourceRequirements(
     Optional<Limit> limits,

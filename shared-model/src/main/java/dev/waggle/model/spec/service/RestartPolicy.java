@@ -4,7 +4,7 @@ import dev.waggle.model.meta.Extra;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Whether and when a finished task gets a successor. */
+/** Whether and when a finished task is restarted. */
 public record RestartPolicy(
     Optional<String> condition,
     Optional<Duration> delay,
@@ -12,10 +12,9 @@ public record RestartPolicy(
     Optional<Duration> window,
     Extra extra) {
 
-  /** Delay if none is said. */
   public static final Duration DEFAULT_DELAY = Duration.ofSeconds(5);
 
-  /** Always, after 5 s, without limit. */
+  /** Restarts always, after 5 s, without a limit on attempts. */
   public static final RestartPolicy DEFAULT =
       new RestartPolicy(
           Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Extra.NONE);
@@ -28,12 +27,12 @@ public record RestartPolicy(
     return delay.orElse(DEFAULT_DELAY);
   }
 
-  /** Restarts within the window; 0 is without limit. */
+  /** The limit on restarts within the window; 0 means unlimited. */
   public long maxAttemptsOrZero() {
     return maxAttempts.orElse(0L);
   }
 
-  /** Time within which restarts count; zero is the whole life. */
+  /** The window in which restarts are counted; zero means unbounded. */
   public Duration windowOrZero() {
     return window.orElse(Duration.ZERO);
   }

@@ -4,12 +4,11 @@ import java.util.Optional;
 
 /** How many tasks a service has; in JSON an object whose only key is the mode. */
 public sealed interface ServiceMode {
-  /** Whether tasks are meant to end. */
   default boolean isJob() {
     return false;
   }
 
-  /** Tasks that are meant to run, or to complete; 0 where the number of nodes says how many. */
+  /** The desired replicas or completions; 0 for the global modes. */
   default long wantedTasks() {
     return 0;
   }
@@ -19,12 +18,11 @@ public sealed interface ServiceMode {
     return this instanceof Global || this instanceof GlobalJob;
   }
 
-  /** The word of the API's {@code mode} filter. */
+  /** The value in the API's {@code mode} filter. */
   String apiName();
 
-  /** A number of tasks, 1 if not said. */
+  /** A fixed number of tasks, 1 by default. */
   record Replicated(Optional<Long> replicas) implements ServiceMode {
-    /** One task. */
     public static final Replicated ONE = new Replicated(Optional.of(1L));
 
     @Override
@@ -46,15 +44,13 @@ public sealed interface ServiceMode {
     }
   }
 
-  /** Runs until so many tasks have completed. */
+  /** Runs until {@code totalCompletions} tasks have completed. */
   record ReplicatedJob(Optional<Long> maxConcurrent, Optional<Long> totalCompletions)
       implements ServiceMode {
-    /** Tasks that may run at a time, 1 if not said. */
     public long maxConcurrentOrDefault() {
       return maxConcurrent.orElse(1L);
     }
 
-    /** Completions that end the job, as many as run at a time if not said. */
     public long totalCompletionsOrDefault() {
       return totalCompletions.orElse(maxConcurrentOrDefault());
     }

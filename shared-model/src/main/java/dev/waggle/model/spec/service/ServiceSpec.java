@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the user wants of a service. */
+/** The user-defined part of a service. */
 @RecordBuilder
 public record ServiceSpec(
     Optional<String> name,
@@ -27,7 +27,7 @@ public record ServiceSpec(
     networks = networks.map(Copies::of);
   }
 
-  /** A replicated or global service as small as it can be. */
+  /** Creates a minimal spec. */
   public static ServiceSpec of(String name, TaskSpec task, ServiceMode mode) {
     return new ServiceSpec(
         Optional.of(name),
@@ -114,7 +114,7 @@ public record ServiceSpec(
     return withEndpointSpec(Optional.of(endpointSpec));
   }
 
-  /** Those of its tasks; what older clients send beside the template has been moved there. */
+  /** The task template's networks. Those that older clients send in the spec were moved there. */
   public List<NetworkAttachmentConfig> networksInForce() {
     return taskTemplateOrEmpty().networksOrEmpty();
   }

@@ -11,7 +11,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 
-/** What a task is made from. */
+/** The template from which a service's tasks are created. */
 @RecordBuilder
 public record TaskSpec(
     Optional<ContainerSpec> containerSpec,
@@ -30,7 +30,6 @@ public record TaskSpec(
     networks = networks.map(Copies::of);
   }
 
-  /** Nothing said. */
   public static final TaskSpec EMPTY = TaskSpecBuilder.builder().extra(Extra.NONE).build();
 
   /** A task of one container. */
@@ -50,7 +49,6 @@ public record TaskSpec(
     return placement.orElse(Placement.ANYWHERE);
   }
 
-  /** What is reserved; all absent if nothing is. */
   public Resources reservations() {
     return resources.flatMap(ResourceRequirements::reservations).orElse(Resources.NONE);
   }
@@ -91,7 +89,7 @@ public record TaskSpec(
     return withForceUpdate(Optional.of(forceUpdate));
   }
 
-  /** This without the runtime, as tasks show their spec. */
+  /** Returns a copy without the runtime, as the API shows a task's spec. */
   public TaskSpec withoutRuntime() {
     return withRuntime(Optional.empty());
   }

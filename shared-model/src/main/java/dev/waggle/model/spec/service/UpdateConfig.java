@@ -5,7 +5,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How tasks are replaced. */
+/** How a rolling update or rollback replaces tasks. */
 @RecordBuilder
 public record UpdateConfig(
     Optional<Long> parallelism,
@@ -16,13 +16,10 @@ public record UpdateConfig(
     Optional<String> order,
     Extra extra)
     implements UpdateConfigBuilder.With {
-  /** Watching time of a replaced task if none is said. */
+  /** The default time for which an updated task is monitored. */
   public static final Duration DEFAULT_MONITOR = Duration.ofSeconds(5);
 
-  /**
-   * What holds without an update config: one at a time. An object that is there without a number
-   * means all at once.
-   */
+  /** Updates one task at a time. In contrast, a config without parallelism updates all at once. */
   public static final UpdateConfig DEFAULT =
       new UpdateConfig(
           Optional.of(1L),

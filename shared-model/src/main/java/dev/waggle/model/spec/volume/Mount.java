@@ -19,7 +19,7 @@ public record Mount(
     Optional<ClusterOptions> clusterOptions,
     Extra extra)
     implements MountBuilder.With {
-  /** The kind: bind unless said otherwise; empty if the word is not known. */
+  /** The mount type: bind by default, empty if the type is unknown. */
   public Optional<MountType> kind() {
     return type.filter(t -> !t.isEmpty())
         .map(MountType::fromApi)

@@ -5,7 +5,7 @@ import dev.waggle.model.meta.Extra;
 import java.util.Map;
 import java.util.Optional;
 
-/** A place in the data centre. */
+/** A CSI topology: a location such as a region, zone or rack. */
 public record Topology(Optional<Map<String, String>> segments, Extra extra) {
   public Topology {
     segments = segments.map(Copies::of);

@@ -3,7 +3,7 @@ package dev.waggle.model.spec.volume;
 import dev.waggle.model.meta.Extra;
 import java.util.Optional;
 
-/** Who may use a cluster volume at a time. */
+/** How nodes and tasks may share a cluster volume, and whether it is a file system or device. */
 public record VolumeAccessMode(
     Optional<String> scope,
     Optional<String> sharing,

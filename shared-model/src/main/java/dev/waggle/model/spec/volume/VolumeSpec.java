@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the user wants of a cluster volume. */
+/** The user-defined part of a cluster volume. */
 @RecordBuilder
 public record VolumeSpec(
     Optional<String> group,
@@ -31,7 +31,7 @@ public record VolumeSpec(
         .orElse(Sharing.NONE);
   }
 
-  /** Whether it may be published on one node only. */
+  /** Whether the volume may be published on one node only. */
   public boolean isSingleNode() {
     return sharing() == Sharing.NONE
         || !accessMode.flatMap(VolumeAccessMode::scope).orElse("").equals("multi");
