@@ -5,7 +5,7 @@ SEEDS ?=
 SCRIPTS ?=
 FIRST ?=
 JMH ?=
-MODULES_UNDER_TEST = shared-model,manager-war,agent-war,ear/launcher,ear/cli
+MODULES_UNDER_TEST = manager-war,agent-war,ear/launcher,ear/cli
 # The version that `make upgrade` starts from, by its commit.
 RELEASED ?= 1ff6247
 RELEASED_DIR = target/released/$(RELEASED)
@@ -22,10 +22,10 @@ help:
 	@sed -n 's/^\([a-z-]*\):.*## /\1\t/p' $(MAKEFILE_LIST) | expand -t 15
 
 quick: ## compile, and run the unit and architecture tests
-	$(MVN) -pl $(MODULES_UNDER_TEST) test
+	$(MVN) -pl $(MODULES_UNDER_TEST) -am test
 
 lint: ## compile all again with Error Prone and NullAway, as .ci/run does
-	rm -rf */target/maven-status ear/*/target/maven-status
+	rm -rf */target/maven-status ear/*/target/maven-status shared-model/*/target/maven-status
 	$(MVN) -Dlint -Pdist package -DskipTests
 
 verify: ## run the unit tests, the simulation and the Arquillian cluster (needs only a JDK)

@@ -174,12 +174,34 @@
 
       <dependency>
         <groupId>dev.waggle</groupId>
-        <artifactId>shared-model</artifactId>
+        <artifactId>model</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.waggle</groupId>
-        <artifactId>shared-model</artifactId>
+        <artifactId>protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.waggle</groupId>
+        <artifactId>compose</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.waggle</groupId>
+        <artifactId>node</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.waggle</groupId>
+        <artifactId>model</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.waggle</groupId>
+        <artifactId>node</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
@@ -434,7 +456,7 @@
             <attachClasses>true</attachClasses>
             <failOnMissingWebXml>false</failOnMissingWebXml>
             <!-- Else the WAR keeps a class whose source is gone, and the server takes it for a bean. -->
-            <outdatedCheckPath>WEB-INF/</outdatedCheckPath>
+            <outdatedCheckPath>WEB-INF</outdatedCheckPath>
             <!-- A node unpacks the WAR after each build: the libraries in it are compressed already. -->
             <archive><compress>false</compress></archive>
             <webResources>

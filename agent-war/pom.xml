@@ -14,7 +14,15 @@
   <dependencies>
     <dependency>
       <groupId>dev.waggle</groupId>
-      <artifactId>shared-model</artifactId>
+      <artifactId>model</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>node</artifactId>
     </dependency>
     <dependency>
       <groupId>io.soabase.record-builder</groupId>
@@ -71,7 +79,13 @@
     </dependency>
     <dependency>
       <groupId>dev.waggle</groupId>
-      <artifactId>shared-model</artifactId>
+      <artifactId>model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>node</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

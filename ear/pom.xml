@@ -186,13 +186,31 @@
                 </artifactItem>
                 <artifactItem>
                   <groupId>dev.waggle</groupId>
-                  <artifactId>shared-model</artifactId>
+                  <artifactId>model</artifactId>
                   <outputDirectory>${node.dir}/lib</outputDirectory>
-                  <destFileName>shared-model.jar</destFileName>
+                  <destFileName>model.jar</destFileName>
                 </artifactItem>
                 <artifactItem>
                   <groupId>dev.waggle</groupId>
-                  <artifactId>shared-model</artifactId>
+                  <artifactId>protocol</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>protocol.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>dev.waggle</groupId>
+                  <artifactId>compose</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>compose.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>dev.waggle</groupId>
+                  <artifactId>node</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>node.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>dev.waggle</groupId>
+                  <artifactId>node</artifactId>
                   <version>${project.version}</version>
                   <classifier>http</classifier>
                   <outputDirectory>${node.dir}/lib</outputDirectory>
@@ -267,6 +285,21 @@
           <execution>
             <id>unscanned</id>
             <phase>none</phase>
+          </execution>
+          <!-- Commands load lib/*, so a jar that only an earlier version had must go. -->
+          <execution>
+            <id>clear-lib</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete>
+                  <fileset dir="${node.dir}/lib" includes="*.jar" erroronmissingdir="false"/>
+                </delete>
+              </target>
+            </configuration>
           </execution>
           <execution>
             <id>server-unpacked</id>

@@ -21,11 +21,25 @@
   <dependencies>
     <dependency>
       <groupId>dev.waggle</groupId>
-      <artifactId>shared-model</artifactId>
+      <artifactId>model</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.waggle</groupId>
-      <artifactId>shared-model</artifactId>
+      <artifactId>protocol</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>model</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>node</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

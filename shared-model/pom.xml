@@ -9,32 +9,19 @@
     <version>0.3.0</version>
   </parent>
   <artifactId>shared-model</artifactId>
-  <packaging>jar</packaging>
+  <packaging>pom</packaging>
+
+  <modules>
+    <module>model</module>
+    <module>protocol</module>
+    <module>compose</module>
+    <module>node</module>
+  </modules>
 
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.soabase.record-builder</groupId>
-      <artifactId>record-builder-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.datatype</groupId>
-      <artifactId>jackson-datatype-jdk8</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-cbor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.snakeyaml</groupId>
-      <artifactId>snakeyaml-engine</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -59,63 +46,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-        <includes>
-          <include>**/version</include>
-        </includes>
-      </resource>
-      <resource>
-        <directory>src/main/resources</directory>
-        <excludes>
-          <exclude>**/version</exclude>
-        </excludes>
-      </resource>
-    </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <!-- The launcher needs the HTTP client on the server's class path. The rest of this module must
-               stay off it: each WAR has its own copy. -->
-          <execution>
-            <id>http</id>
-            <goals>
-              <goal>jar</goal>
-            </goals>
-            <configuration>
-              <classifier>http</classifier>
-              <includes>
-                <include>dev/waggle/node/LocalHttp*.class</include>
-                <include>dev/waggle/node/HttpAnswer*.class</include>
-              </includes>
-            </configuration>
-          </execution>
-          <!-- The rules about layers, and what tests share, for the other modules. -->
-          <execution>
-            <id>rules</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>dev/waggle/arch/Layering*.class</include>
-                <include>dev/waggle/arch/Verdict.class</include>
-                <include>dev/waggle/testing/*.class</include>
-                <include>META-INF/services/*</include>
-              </includes>
-              <excludes>
-                <exclude>**/*Test.class</exclude>
-              </excludes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -40,6 +40,8 @@ class ScriptBuildTest {
     Files.createFile(project.resolve("module/pom.xml"));
     Files.createDirectories(project.resolve("ear/launcher/src/main"));
     Files.createFile(project.resolve("ear/launcher/pom.xml"));
+    Files.createDirectories(project.resolve("shared-model/model/src/main"));
+    Files.createFile(project.resolve("shared-model/model/pom.xml"));
     executable("mvnw", BUILD);
     executable("jdk/bin/java", "");
     useJava(17);
@@ -88,6 +90,16 @@ class ScriptBuildTest {
     Files.writeString(project.resolve("ear/launcher/src/main/Edited.java"), "");
     node();
     Files.writeString(project.resolve("ear/launcher/pom.xml"), "edited");
+    node();
+    assertThat(builds()).isEqualTo(3);
+  }
+
+  @Test
+  void an_edit_of_a_shared_module_is_built() throws Exception {
+    node();
+    Files.writeString(project.resolve("shared-model/model/src/main/Edited.java"), "");
+    node();
+    Files.writeString(project.resolve("shared-model/model/pom.xml"), "edited");
     node();
     assertThat(builds()).isEqualTo(3);
   }

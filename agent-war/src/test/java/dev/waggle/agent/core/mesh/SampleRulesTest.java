@@ -32,7 +32,8 @@ class SampleRulesTest {
     Path fresh = Files.writeString(Path.of("target", "trial.nft"), script).toAbsolutePath();
     assertThat(KernelTrial.RULES.input())
         .withFailMessage(
-            "The rules have changed: cp %s shared-model/src/main/resources/dev/waggle/node/", fresh)
+            "The rules have changed: cp %s shared-model/node/src/main/resources/dev/waggle/node/",
+            fresh)
         .isEqualTo(script);
   }
 

@@ -1,0 +1,42 @@
+package dev.waggle.node;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.waggle.arch.Layering;
+import dev.waggle.arch.Verdict;
+import org.junit.jupiter.api.Test;
+
+/** The node module keeps to the layers. */
+class ArchitectureTest {
+  private static final JavaClasses NODE = Verdict.production("dev.waggle.node");
+
+  @Test
+  void the_packages_that_the_rules_speak_of_exist() {
+    assertThat(NODE).extracting("packageName").contains("dev.waggle.node");
+  }
+
+  /** It is packed alone, as {@code http.jar}. */
+  @Test
+  void the_http_client_uses_the_jdk_only() {
+    String client = "dev\\.waggle\\.node\\.(LocalHttp|HttpAnswer).*";
+    classes()
+        .that()
+        .haveNameMatching(client)
+        .should()
+        .onlyDependOnClassesThat()
+        .haveNameMatching(client + "|java\\..*|\\[.*")
+        .check(NODE);
+  }
+
+  @Test
+  void jackson_is_in_the_codec_only() {
+    Layering.jacksonIsInTheCodecOnly().check(NODE);
+  }
+
+  @Test
+  void no_static_field_changes() {
+    Layering.noStaticFieldChanges().check(NODE);
+  }
+}
