@@ -7,7 +7,7 @@ import dev.waggle.agent.core.assign.AssignedWork;
 import dev.waggle.agent.core.content.NodeSupply;
 import dev.waggle.dispatch.AgentMessage;
 import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.node.BootId;
+import dev.waggle.node.host.BootId;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

@@ -3,7 +3,7 @@ package dev.waggle.up;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.waggle.node.AgentDirectory;
-import dev.waggle.node.BootId;
+import dev.waggle.node.host.BootId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,6 +1,7 @@
 package dev.waggle.node;
 
 import dev.waggle.model.id.NodeId;
+import dev.waggle.node.host.BootId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import dev.waggle.agent.core.mesh.Wiring;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
-import dev.waggle.node.Confinement;
+import dev.waggle.node.host.Confinement;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

@@ -11,7 +11,7 @@ import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
-import dev.waggle.node.Routing;
+import dev.waggle.node.host.Routing;
 import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;

@@ -7,7 +7,7 @@ import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
 import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.node.LinkedNamespaces;
+import dev.waggle.node.host.LinkedNamespaces;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

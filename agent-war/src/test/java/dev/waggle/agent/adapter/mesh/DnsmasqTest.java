@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.os.Programs;
-import dev.waggle.node.Confinement;
+import dev.waggle.node.host.Confinement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.waggle.agent.adapter.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.node.Confinement;
-import dev.waggle.node.Distribution;
-import dev.waggle.node.KernelTrial;
+import dev.waggle.node.host.Confinement;
+import dev.waggle.node.host.Distribution;
+import dev.waggle.node.host.KernelTrial;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -14,7 +14,7 @@ import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.network.PortProtocol;
-import dev.waggle.node.KernelTrial;
+import dev.waggle.node.host.KernelTrial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ class SampleRulesTest {
     Path fresh = Files.writeString(Path.of("target", "trial.nft"), script).toAbsolutePath();
     assertThat(KernelTrial.RULES.input())
         .withFailMessage(
-            "The rules have changed: cp %s shared-model/node/src/main/resources/dev/waggle/node/",
+            "The rules have changed: cp %s shared-model/node/src/main/resources/dev/waggle/node/host/",
             fresh)
         .isEqualTo(script);
   }

@@ -1,6 +1,6 @@
 package dev.waggle.cli.doctor;
 
-import dev.waggle.node.Routing;
+import dev.waggle.node.host.Routing;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

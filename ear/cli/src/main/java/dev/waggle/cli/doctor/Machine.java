@@ -2,8 +2,8 @@ package dev.waggle.cli.doctor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.node.Distribution;
 import dev.waggle.node.Threads;
+import dev.waggle.node.host.Distribution;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

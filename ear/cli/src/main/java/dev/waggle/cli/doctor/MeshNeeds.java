@@ -5,9 +5,9 @@ import static dev.waggle.cli.doctor.Finding.ok;
 import static dev.waggle.cli.doctor.Finding.unknown;
 import static dev.waggle.cli.doctor.Finding.warn;
 
-import dev.waggle.node.Confinement;
-import dev.waggle.node.KernelTrial;
-import dev.waggle.node.MeshPrograms;
+import dev.waggle.node.host.Confinement;
+import dev.waggle.node.host.KernelTrial;
+import dev.waggle.node.host.MeshPrograms;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.waggle.cli.doctor;
 
 import dev.waggle.model.net.Ipv6;
-import dev.waggle.node.Routing;
+import dev.waggle.node.host.Routing;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramPacket;

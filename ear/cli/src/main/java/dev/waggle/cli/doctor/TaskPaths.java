@@ -3,7 +3,7 @@ package dev.waggle.cli.doctor;
 import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.spec.network.PortProtocol;
-import dev.waggle.node.LinkedNamespaces;
+import dev.waggle.node.host.LinkedNamespaces;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -9,7 +9,7 @@ import dev.waggle.cli.doctor.Verdicts.Listens;
 import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.Confinement;
+import dev.waggle.node.host.Confinement;
 import dev.waggle.testing.FakeNode;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.NodeId;
-import dev.waggle.node.BootId;
+import dev.waggle.node.host.BootId;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.node;
 
 import dev.waggle.manager.adapter.node.SystemInterface.Kind;
-import dev.waggle.node.Routing;
+import dev.waggle.node.host.Routing;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.security;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls;
 import dev.waggle.node.HttpCalls.Identified;
-import dev.waggle.node.Routing;
+import dev.waggle.node.host.Routing;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

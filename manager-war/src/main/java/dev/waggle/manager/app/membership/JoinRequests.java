@@ -18,7 +18,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.object.Cluster;
-import dev.waggle.node.Routing;
+import dev.waggle.node.host.Routing;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.dispatch.data.DataReport.Content;
 import dev.waggle.dispatch.data.DataReport.HostPath;
-import dev.waggle.node.BootId;
+import dev.waggle.node.host.BootId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemLoopException;

@@ -1,4 +1,4 @@
-package dev.waggle.node;
+package dev.waggle.node.host;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,4 +1,4 @@
-package dev.waggle.node;
+package dev.waggle.node.host;
 
 import java.util.List;
 import java.util.Map;

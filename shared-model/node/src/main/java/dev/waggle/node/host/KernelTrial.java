@@ -1,4 +1,4 @@
-package dev.waggle.node;
+package dev.waggle.node.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

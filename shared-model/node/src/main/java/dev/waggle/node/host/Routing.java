@@ -1,4 +1,4 @@
-package dev.waggle.node;
+package dev.waggle.node.host;
 
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.Ipv6;
