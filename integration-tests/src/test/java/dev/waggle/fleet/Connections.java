@@ -2,7 +2,7 @@ package dev.waggle.fleet;
 
 import dev.waggle.agent.core.session.LeaderRoute;
 import dev.waggle.agent.core.session.SessionStepper;
-import dev.waggle.dispatch.Headers;
+import dev.waggle.protocol.Headers;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,9 +1,9 @@
 package dev.waggle.fleet;
 
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.ManagerMessage.Networks;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.Packing;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.ManagerMessage.Networks;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

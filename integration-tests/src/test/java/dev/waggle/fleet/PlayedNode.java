@@ -1,12 +1,5 @@
 package dev.waggle.fleet;
 
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.JoinRequest;
-import dev.waggle.dispatch.network.NetworkForm;
-import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.manager.adapter.security.JoinClient;
 import dev.waggle.manager.adapter.security.JoinOutcome;
 import dev.waggle.manager.adapter.security.NodeCertificate;
@@ -19,6 +12,13 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Platform;
 import dev.waggle.model.spec.Resources;
+import dev.waggle.protocol.AgentMessage;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.JoinRequest;
+import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkReport;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.waggle.fleet;
 
-import dev.waggle.dispatch.ManagerMessage.Networks;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MemberRow.Duty;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
-import dev.waggle.dispatch.network.TableDigest;
+import dev.waggle.protocol.ManagerMessage.Networks;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
+import dev.waggle.protocol.network.TableDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

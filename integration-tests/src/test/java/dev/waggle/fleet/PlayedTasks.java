@@ -1,7 +1,5 @@
 package dev.waggle.fleet;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
@@ -9,6 +7,8 @@ import dev.waggle.model.task.TaskStatus;
 import dev.waggle.model.usage.DiskUse;
 import dev.waggle.model.usage.UsageReport;
 import dev.waggle.model.usage.Use;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;

@@ -42,25 +42,25 @@ class ReleasedSchemaTest {
           "node.AgentDirectory$KeptRemoval",
           "node.MembershipFile",
           "node.ToldRole",
-          "dispatch.AgentMessage",
-          "dispatch.ManagerMessage",
-          "dispatch.data.DataQuery",
-          "dispatch.data.DataReport",
-          "dispatch.lean.LeanTable",
-          "dispatch.NodeIdentity",
-          "dispatch.JoinRequest",
-          "dispatch.JoinGrant",
-          "dispatch.RenewRequest",
-          "dispatch.RenewGrant",
-          "dispatch.RootAnswer",
-          "dispatch.ManagerLife",
-          "dispatch.AddressChange",
-          "dispatch.ProbeAnswer",
-          "dispatch.RaftSeat",
-          "dispatch.exec.ExecFrame$Open",
-          "dispatch.exec.ExecFrame$Ready",
-          "dispatch.exec.ExecFrame$Refusal",
-          "dispatch.exec.ExecFrame$Head",
+          "protocol.AgentMessage",
+          "protocol.ManagerMessage",
+          "protocol.data.DataQuery",
+          "protocol.data.DataReport",
+          "protocol.lean.LeanTable",
+          "protocol.NodeIdentity",
+          "protocol.JoinRequest",
+          "protocol.JoinGrant",
+          "protocol.RenewRequest",
+          "protocol.RenewGrant",
+          "protocol.RootAnswer",
+          "protocol.ManagerLife",
+          "protocol.AddressChange",
+          "protocol.ProbeAnswer",
+          "protocol.RaftSeat",
+          "protocol.exec.ExecFrame$Open",
+          "protocol.exec.ExecFrame$Ready",
+          "protocol.exec.ExecFrame$Refusal",
+          "protocol.exec.ExecFrame$Head",
           "up.UpPlan");
 
   /** The present class of what a released version stored or sent under another name. */
@@ -70,12 +70,12 @@ class ReleasedSchemaTest {
           "manager.core.agents.logs.LogOrder",
           "manager.core.lifecycle.PendingJoin",
           "manager.core.membership.lifecycle.PendingJoin",
-          "dispatch.Epoch",
-          "dispatch.ManagerLife",
+          "protocol.Epoch",
+          "protocol.ManagerLife",
           "manager.adapter.node.PendingJoin",
           "manager.core.membership.lifecycle.PendingJoin",
-          "dispatch.MovedDoors",
-          "dispatch.AddressChange");
+          "protocol.MovedDoors",
+          "protocol.AddressChange");
 
   /** Roots of a released version that are now reached from another root. */
   private static final List<String> FORMER_ROOTS = List.of("agent.core.task.LocalTask");
@@ -145,7 +145,9 @@ class ReleasedSchemaTest {
             new InputStreamReader(
                 Objects.requireNonNull(ReleasedSchemaTest.class.getResourceAsStream(path), path),
                 StandardCharsets.UTF_8))) {
-      return Schema.parse(lines.lines());
+      // Up to 0.3 the package protocol was called dispatch. No package name is stored or sent.
+      return Schema.parse(
+          lines.lines().map(line -> line.replaceAll("(^|[=:])dispatch\\.", "$1protocol.")));
     }
   }
 

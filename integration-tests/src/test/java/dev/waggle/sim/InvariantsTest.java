@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.TaskAction;
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.Change;
@@ -28,6 +26,8 @@ import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.object.service.UpdateStatus;
 import dev.waggle.model.spec.service.UpdateConfig;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.TaskStatusUpdate;
 import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.manager.SimManager;

@@ -6,12 +6,12 @@ import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.publishing;
 
 import dev.waggle.agent.core.task.LocalTask;
-import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.sim.agent.StatedTables;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Operator;

@@ -3,8 +3,6 @@ package dev.waggle.up;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.node.Greetings;
 import dev.waggle.manager.app.manager.MachineProbes;
 import dev.waggle.manager.app.manager.PeerHttp;
@@ -13,6 +11,8 @@ import dev.waggle.manager.core.agents.dispatch.ProbeResult;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.NodeIdentity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

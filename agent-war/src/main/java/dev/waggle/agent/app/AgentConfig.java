@@ -1,6 +1,6 @@
 package dev.waggle.agent.app;
 
-import dev.waggle.dispatch.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkForm;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.nio.file.Path;

@@ -7,10 +7,10 @@ import dev.waggle.agent.adapter.store.LocalTaskStore;
 import dev.waggle.agent.app.network.NetworkCoordinator;
 import dev.waggle.agent.core.image.ImageStore;
 import dev.waggle.agent.core.volume.Storage;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package dev.waggle.agent.app;
 
 import dev.waggle.agent.core.node.NodeTasks;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.NodeIdentity;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;

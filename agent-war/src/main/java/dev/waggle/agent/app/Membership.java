@@ -1,9 +1,9 @@
 package dev.waggle.agent.app;
 
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.process.ProcessDisks;
-import dev.waggle.dispatch.data.DataFrame;
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.protocol.data.DataFrame;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -1,11 +1,6 @@
 package dev.waggle.agent.core;
 
 import dev.waggle.agent.core.task.LocalTask;
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.ServiceId;
@@ -21,6 +16,11 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package dev.waggle.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.api.ClientGrant;
@@ -11,6 +10,7 @@ import dev.waggle.model.api.ClientSummary;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
 import dev.waggle.model.object.JoinTokens;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.waggle.up;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.json.SummedJson;
 import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.protocol.network.MeshPort;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;

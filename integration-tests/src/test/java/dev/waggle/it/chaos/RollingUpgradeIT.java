@@ -4,9 +4,9 @@ import static dev.waggle.it.chaos.FaultSwarm.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.it.compat.Hosts;
 import dev.waggle.it.compat.Swarms;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.waggle.it.container;
 
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
 import dev.waggle.manager.adapter.security.Identity;
 import dev.waggle.manager.adapter.security.JoinClient;
@@ -10,6 +8,8 @@ import dev.waggle.manager.adapter.security.NodeKey;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.JoinRequest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,12 +1,12 @@
 package dev.waggle.sim.agent;
 
 import dev.waggle.agent.core.task.LocalTask;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.volume.VolumeOrder;
 import dev.waggle.sim.world.Dice;
 import java.util.Collection;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.waggle.sim.agent;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.node.HeartbeatCodec;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.SessionId;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.util.ArrayList;

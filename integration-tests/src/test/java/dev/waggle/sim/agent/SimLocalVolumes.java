@@ -1,11 +1,11 @@
 package dev.waggle.sim.agent;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.LocalVolumes;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.waggle.sim.agent;
 
-import dev.waggle.dispatch.volume.VolumeOrder;
-import dev.waggle.dispatch.volume.VolumeOrder.Action;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.VolumeAccessMode;
 import dev.waggle.model.spec.volume.VolumeSpec;
+import dev.waggle.protocol.volume.VolumeOrder;
+import dev.waggle.protocol.volume.VolumeOrder.Action;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.util.ArrayList;

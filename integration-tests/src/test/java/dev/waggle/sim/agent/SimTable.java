@@ -1,13 +1,13 @@
 package dev.waggle.sim.agent;
 
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkReport;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.node.Packing;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkReport;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.TableDigest;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;

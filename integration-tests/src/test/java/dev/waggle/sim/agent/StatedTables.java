@@ -2,16 +2,16 @@ package dev.waggle.sim.agent;
 
 import static dev.waggle.testing.NetworkFixtures.addresses;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.object.Service;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
+import dev.waggle.protocol.network.ServiceRow;
 import dev.waggle.sim.world.Budgets;
 import dev.waggle.sim.world.Simulation;
 import java.util.List;

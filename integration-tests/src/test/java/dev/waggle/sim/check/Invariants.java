@@ -1,6 +1,5 @@
 package dev.waggle.sim.check;
 
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.manager.core.membership.backup.RestoreHold;
 import dev.waggle.manager.core.state.Applied;
@@ -20,6 +19,7 @@ import dev.waggle.model.spec.service.RestartPolicy;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.TaskStatusUpdate;
 import dev.waggle.sim.agent.SimEngine;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.Budgets;

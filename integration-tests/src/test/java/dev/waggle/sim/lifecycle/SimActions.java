@@ -1,8 +1,5 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.ConnectManagers;
@@ -18,6 +15,9 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.WriteLog;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
 import dev.waggle.manager.core.membership.raft.RaftStartException;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import dev.waggle.sim.lifecycle.SimHome.StoredLog;
 import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.world.Bug;

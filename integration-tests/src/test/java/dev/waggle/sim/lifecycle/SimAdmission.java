@@ -1,10 +1,5 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
-import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
@@ -18,6 +13,11 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity.Listeners;
+import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RenewGrant;
 import dev.waggle.sim.manager.SimLog;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.SimHost;

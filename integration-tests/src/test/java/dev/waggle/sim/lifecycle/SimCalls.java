@@ -1,14 +1,14 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Forcing;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.SimNetwork;

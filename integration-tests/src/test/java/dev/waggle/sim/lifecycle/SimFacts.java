@@ -1,13 +1,13 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
 import dev.waggle.manager.core.membership.lifecycle.OpenLog;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.NodeIdentity;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;

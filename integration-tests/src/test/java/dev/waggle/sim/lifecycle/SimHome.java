@@ -1,9 +1,5 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.CopyLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.DropLogCopy;
@@ -20,6 +16,10 @@ import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import dev.waggle.sim.manager.SimLog;
 import java.util.Optional;
 

@@ -1,9 +1,5 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
 import dev.waggle.manager.core.membership.lifecycle.JoinAnswer;
@@ -35,6 +31,10 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RestoredManager;
 import dev.waggle.sim.agent.SimDisk;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Fault;

@@ -1,16 +1,16 @@
 package dev.waggle.sim.lifecycle;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.Followed;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.RefusedRestores;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.core.membership.backup.BackupCommands;
 import dev.waggle.manager.core.membership.backup.CallList;
 import dev.waggle.manager.core.membership.backup.Outlived;
 import dev.waggle.manager.core.membership.backup.RejoinRule;
 import dev.waggle.manager.core.membership.backup.Sighting;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.Followed;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.RefusedRestores;
+import dev.waggle.protocol.RestoredManager;
 import dev.waggle.sim.manager.SimManager;
 import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;

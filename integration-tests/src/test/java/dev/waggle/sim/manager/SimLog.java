@@ -1,6 +1,5 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.OwnEntries;
 import dev.waggle.manager.core.agents.dispatch.HeardByLog;
@@ -9,6 +8,7 @@ import dev.waggle.manager.core.membership.raft.RaftTuning;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Transaction;
 import dev.waggle.manager.core.state.decision.Outcome;
+import dev.waggle.protocol.Epoch;
 import dev.waggle.sim.world.Dice;
 import dev.waggle.sim.world.Fault;
 import dev.waggle.sim.world.SimHost;

@@ -1,11 +1,5 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.raft.OwnEntries;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
@@ -34,6 +28,12 @@ import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HeartbeatCodec;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SessionId;
 import dev.waggle.sim.check.Invariants;
 import dev.waggle.sim.lifecycle.SimHome;
 import dev.waggle.sim.world.Bug;

@@ -1,7 +1,5 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.state.ClusterState;
@@ -9,6 +7,8 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
 import dev.waggle.sim.agent.SimLocalVolumes;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Dice;

@@ -1,11 +1,5 @@
 package dev.waggle.sim.manager;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.AssignmentSet;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SessionId;
-import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
 import dev.waggle.manager.core.agents.dispatch.AssignmentPlanner;
 import dev.waggle.manager.core.leader.Leader;
@@ -14,6 +8,12 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.Packing;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.AssignmentSet;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.lean.TableBase;
 import dev.waggle.sim.agent.SimAgent;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Fault;

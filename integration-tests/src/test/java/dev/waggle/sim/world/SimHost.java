@@ -1,12 +1,12 @@
 package dev.waggle.sim.world;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
-import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.OpenKeys;
 import dev.waggle.manager.core.membership.lifecycle.NodeEvent;
 import dev.waggle.manager.core.membership.lifecycle.NodeRequest;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity.Listeners;
+import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.sim.agent.SimAgent;
 import dev.waggle.sim.agent.SimContainers;
 import dev.waggle.sim.agent.SimDisk;

@@ -1,10 +1,5 @@
 package dev.waggle.sim.world;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.backup.RestoredState;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.NewCluster;
@@ -24,6 +19,11 @@ import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import dev.waggle.sim.lifecycle.SimAdmission;
 import dev.waggle.sim.lifecycle.SimNode;
 import dev.waggle.sim.manager.SimLog;

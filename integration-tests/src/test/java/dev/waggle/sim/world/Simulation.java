@@ -2,10 +2,10 @@ package dev.waggle.sim.world;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.Epoch;
 import dev.waggle.sim.agent.SimLoad;
 import dev.waggle.sim.agent.SimStorage;
 import dev.waggle.sim.check.Invariants;

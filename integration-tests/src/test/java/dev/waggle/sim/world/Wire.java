@@ -1,8 +1,8 @@
 package dev.waggle.sim.world;
 
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.json.EngineJson;
+import dev.waggle.protocol.AgentMessage;
+import dev.waggle.protocol.ManagerMessage;
 
 /** Messages between agents and managers as the bytes that really travel. */
 public final class Wire {

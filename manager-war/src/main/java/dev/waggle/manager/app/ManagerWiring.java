@@ -1,6 +1,5 @@
 package dev.waggle.manager.app;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.agentlink.DriverCalls;
 import dev.waggle.manager.adapter.agentlink.Prober;
 import dev.waggle.manager.adapter.gate.GateFilter;
@@ -27,6 +26,7 @@ import dev.waggle.manager.core.reading.history.HistoryReader;
 import dev.waggle.manager.core.reading.monitor.Monitor;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.id.ConsoleSessionId;
+import dev.waggle.protocol.Headers;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.BeforeDestroyed;
 import jakarta.enterprise.context.Initialized;

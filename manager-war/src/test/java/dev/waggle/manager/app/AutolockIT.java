@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
@@ -16,6 +14,8 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.cluster.EncryptionConfig;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

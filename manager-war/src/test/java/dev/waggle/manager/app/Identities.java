@@ -1,13 +1,13 @@
 package dev.waggle.manager.app;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
-import dev.waggle.dispatch.NodeIdentity.Place;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Listeners;
+import dev.waggle.protocol.NodeIdentity.Place;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,9 +2,6 @@ package dev.waggle.manager.app;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.history.HistorySettings;
 import dev.waggle.manager.adapter.node.NodeHome;
@@ -27,6 +24,9 @@ import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.JoinTokens;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;

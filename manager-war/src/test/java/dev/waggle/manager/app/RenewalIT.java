@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.raft.RaftGroup;
@@ -21,6 +19,8 @@ import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.node.ToldRole;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.NodeCredentials;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -34,7 +34,7 @@ public final class Layering {
   private static final String ADAPTER = "dev.waggle..adapter..";
   private static final String APP = "dev.waggle..app..";
   private static final String MODEL = "dev.waggle..model..";
-  private static final String DISPATCH = "dev.waggle..dispatch..";
+  private static final String PROTOCOL = "dev.waggle.protocol..";
   private static final String JSPECIFY = "org.jspecify.annotations";
 
   private static final Set<String> ALLOWED_OF_SYSTEM = Set.of("arraycopy", "lineSeparator");
@@ -44,10 +44,10 @@ public final class Layering {
   /** Specs, objects and the manager-agent protocol are values of the JDK's types. */
   public static ArchRule modelUsesTheJdkOnly() {
     return classes()
-        .that(resideInAnyPackage(MODEL, "dev.waggle.dispatch.."))
+        .that(resideInAnyPackage(MODEL, PROTOCOL))
         .should()
         .onlyDependOnClassesThat()
-        .resideInAnyPackage(MODEL, "dev.waggle.dispatch..", "java..", JSPECIFY)
+        .resideInAnyPackage(MODEL, PROTOCOL, "java..", JSPECIFY)
         .allowEmptyShould(true);
   }
 
@@ -88,7 +88,7 @@ public final class Layering {
         resideInAnyPackage(
                 CORE,
                 MODEL,
-                DISPATCH,
+                PROTOCOL,
                 JSPECIFY,
                 "java.lang..",
                 "java.time..",

@@ -1,10 +1,10 @@
 package dev.waggle.node;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.json.SummedJson;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

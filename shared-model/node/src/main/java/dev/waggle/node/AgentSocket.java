@@ -1,7 +1,7 @@
 package dev.waggle.node;
 
-import dev.waggle.dispatch.network.Attach;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.network.Attach;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

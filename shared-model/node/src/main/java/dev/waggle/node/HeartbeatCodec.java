@@ -1,9 +1,9 @@
 package dev.waggle.node;
 
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.usage.UsageReport;
+import dev.waggle.protocol.AgentMessage;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.waggle.node;
 
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

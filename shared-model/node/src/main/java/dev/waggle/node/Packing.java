@@ -1,14 +1,14 @@
 package dev.waggle.node;
 
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.lean.LeanReader;
-import dev.waggle.dispatch.lean.LeanTable;
-import dev.waggle.dispatch.lean.LeanWriter;
-import dev.waggle.dispatch.lean.TableBase;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.lean.LeanReader;
+import dev.waggle.protocol.lean.LeanTable;
+import dev.waggle.protocol.lean.LeanWriter;
+import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.network.NetworkTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,9 @@
 package dev.waggle.node;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.RefusedRestores;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.RefusedRestores;
+import dev.waggle.protocol.RestoredManager;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.waggle.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.json.EngineJson;
+import dev.waggle.protocol.NodeCredentials;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;

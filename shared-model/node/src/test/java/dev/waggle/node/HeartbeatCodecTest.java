@@ -2,9 +2,9 @@ package dev.waggle.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
 import dev.waggle.model.usage.UsageReport;
 import dev.waggle.model.usage.Use;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

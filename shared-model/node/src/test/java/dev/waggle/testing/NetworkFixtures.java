@@ -1,10 +1,5 @@
 package dev.waggle.testing;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkForm;
-import dev.waggle.dispatch.network.NetworkReport;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
@@ -22,6 +17,11 @@ import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkReport;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.waggle.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.protocol.AgentMessage;
+import dev.waggle.protocol.ManagerMessage;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -2,9 +2,6 @@ package dev.waggle.agent.adapter.csi;
 
 import static dev.waggle.agent.adapter.csi.Proto.EMPTY;
 
-import dev.waggle.dispatch.volume.VolumeOrder;
-import dev.waggle.dispatch.volume.VolumeOrder.Subject;
-import dev.waggle.dispatch.volume.VolumeOutcome;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.node.CsiInfo;
 import dev.waggle.model.object.volume.VolumeDetails;
@@ -12,6 +9,9 @@ import dev.waggle.model.spec.volume.MountVolume;
 import dev.waggle.model.spec.volume.Topology;
 import dev.waggle.model.spec.volume.VolumeAccessMode;
 import dev.waggle.model.spec.volume.VolumeSpec;
+import dev.waggle.protocol.volume.VolumeOrder;
+import dev.waggle.protocol.volume.VolumeOrder.Subject;
+import dev.waggle.protocol.volume.VolumeOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.waggle.agent.adapter.csi;
 
-import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.model.spec.volume.MountVolume;
 import dev.waggle.model.spec.volume.VolumeAccessMode;
 import dev.waggle.model.spec.volume.VolumeSpec;
+import dev.waggle.protocol.volume.VolumeOrder;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

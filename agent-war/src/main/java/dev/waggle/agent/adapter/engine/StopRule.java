@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.engine;
 
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.protocol.AssignedTask;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.engine;
 
-import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.protocol.exec.ExecFrame;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.engine;
 
-import dev.waggle.dispatch.logs.LogSelection;
+import dev.waggle.protocol.logs.LogSelection;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.waggle.agent.adapter.engine;
 
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.AssignedTask;
 
 /** A task of a node: what its container is found by. */
 public record TaskRef(NodeId node, TaskId task) {

@@ -1,10 +1,10 @@
 package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.agent.adapter.managerlink.ManagerClient.Session;
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.node.HeartbeatCodec;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.System.Logger;

@@ -1,11 +1,11 @@
 package dev.waggle.agent.adapter.managerlink;
 
 import dev.waggle.agent.core.session.LeaderRoute;
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SecretValue;
-import dev.waggle.dispatch.SessionId;
+import dev.waggle.protocol.AgentMessage;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SecretValue;
+import dev.waggle.protocol.SessionId;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.managerlink;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.waggle.agent.adapter.managerlink;
 
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.node.TlsInfo;
+import dev.waggle.protocol.NodeCredentials;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;

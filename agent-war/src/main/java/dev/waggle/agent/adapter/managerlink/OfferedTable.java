@@ -1,9 +1,9 @@
 package dev.waggle.agent.adapter.managerlink;
 
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.node.Packing;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.TableDigest;
 import java.util.Optional;
 
 /**

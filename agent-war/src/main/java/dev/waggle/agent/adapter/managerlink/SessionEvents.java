@@ -1,10 +1,10 @@
 package dev.waggle.agent.adapter.managerlink;
 
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.AgentMessage;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,9 +1,9 @@
 package dev.waggle.agent.adapter.managerlink;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan;
 import dev.waggle.agent.core.network.Devices;
-import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 
 /** The kernel's settings that the mesh needs. */

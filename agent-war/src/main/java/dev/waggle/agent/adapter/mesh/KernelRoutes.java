@@ -13,7 +13,7 @@ import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.HostAddresses;
 import dev.waggle.agent.core.network.NetworkFailure;
 import dev.waggle.agent.os.Programs;
-import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

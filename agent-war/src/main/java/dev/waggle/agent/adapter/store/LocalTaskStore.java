@@ -1,9 +1,6 @@
 package dev.waggle.agent.adapter.store;
 
 import dev.waggle.agent.core.task.LocalTask;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.json.SummedJson;
@@ -15,6 +12,9 @@ import dev.waggle.node.AgentDirectory.KeptManagers;
 import dev.waggle.node.RestoreFiles;
 import dev.waggle.node.ToldRole;
 import dev.waggle.node.WholeFile;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.RestoredManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

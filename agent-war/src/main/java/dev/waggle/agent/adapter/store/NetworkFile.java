@@ -2,8 +2,6 @@ package dev.waggle.agent.adapter.store;
 
 import dev.waggle.agent.core.network.CollectionDiff;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.SummedJson;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
@@ -11,6 +9,8 @@ import dev.waggle.model.object.Network;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.FileStamp;
 import dev.waggle.node.WholeFile;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

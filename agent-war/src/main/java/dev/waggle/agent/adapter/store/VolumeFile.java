@@ -1,11 +1,11 @@
 package dev.waggle.agent.adapter.store;
 
 import dev.waggle.agent.core.volume.Storage;
-import dev.waggle.dispatch.volume.VolumeOrder.Subject;
 import dev.waggle.json.SummedJson;
 import dev.waggle.model.object.node.CsiInfo;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.WholeFile;
+import dev.waggle.protocol.volume.VolumeOrder.Subject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.waggle.agent.app.exec;
 
-import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.exec.ExecFrame;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

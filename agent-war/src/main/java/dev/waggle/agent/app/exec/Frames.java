@@ -1,8 +1,8 @@
 package dev.waggle.agent.app.exec;
 
-import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
+import dev.waggle.protocol.exec.ExecFrame;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.waggle.agent.app.exec;
 
-import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.protocol.exec.ExecFrame;
 
 /** What a manager wants does not reach the engine. */
 final class RefusedCall extends Exception {

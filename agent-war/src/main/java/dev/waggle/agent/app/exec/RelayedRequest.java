@@ -1,7 +1,7 @@
 package dev.waggle.agent.app.exec;
 
-import dev.waggle.dispatch.exec.ContainerOperation;
-import dev.waggle.dispatch.exec.ExecFrame;
+import dev.waggle.protocol.exec.ContainerOperation;
+import dev.waggle.protocol.exec.ExecFrame;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 

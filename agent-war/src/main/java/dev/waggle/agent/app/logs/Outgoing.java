@@ -1,7 +1,7 @@
 package dev.waggle.agent.app.logs;
 
-import dev.waggle.dispatch.logs.LogPiece;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.logs.LogPiece;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package dev.waggle.agent.app.logs;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.dispatch.logs.LogPiece;
-import dev.waggle.dispatch.logs.LogQuestion;
+import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogQuestion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

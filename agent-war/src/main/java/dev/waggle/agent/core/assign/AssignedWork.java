@@ -1,12 +1,12 @@
 package dev.waggle.agent.core.assign;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.Fence;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Secret;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.Fence;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;

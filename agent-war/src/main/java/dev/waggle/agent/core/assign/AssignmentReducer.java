@@ -1,14 +1,14 @@
 package dev.waggle.agent.core.assign;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.AssignmentChange;
-import dev.waggle.dispatch.AssignmentSet;
-import dev.waggle.dispatch.Fence;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Config;
 import dev.waggle.model.object.Secret;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.AssignmentChange;
+import dev.waggle.protocol.AssignmentSet;
+import dev.waggle.protocol.Fence;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.assign;
 
-import dev.waggle.dispatch.Fence;
+import dev.waggle.protocol.Fence;
 import java.util.Optional;
 import java.util.OptionalLong;
 

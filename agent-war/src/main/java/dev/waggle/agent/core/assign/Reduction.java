@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.assign;
 
-import dev.waggle.dispatch.Fence;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.Fence;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 

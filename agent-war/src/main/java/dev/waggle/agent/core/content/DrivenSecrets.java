@@ -1,11 +1,11 @@
 package dev.waggle.agent.core.content;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.SecretValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,6 @@
 package dev.waggle.agent.core.content;
 
 import dev.waggle.agent.core.content.FilePlaces.Reference;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.SecretId;
@@ -17,6 +16,7 @@ import dev.waggle.model.template.SpecTemplates;
 import dev.waggle.model.template.Template;
 import dev.waggle.model.template.TemplateException;
 import dev.waggle.model.template.TemplateScope;
+import dev.waggle.protocol.AssignedTask;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.waggle.agent.core.content;
 
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.template.TemplateScope;
 import dev.waggle.model.template.TemplateScope.NodeNames;
 import dev.waggle.model.template.TemplateScope.ServiceNames;
 import dev.waggle.model.template.TemplateScope.TaskNames;
+import dev.waggle.protocol.AssignedTask;
 import java.util.Map;
 
 /** What templates can name of an assigned task. */

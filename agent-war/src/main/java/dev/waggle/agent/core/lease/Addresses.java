@@ -2,13 +2,13 @@ package dev.waggle.agent.core.lease;
 
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NodeRow;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Subnet;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NodeRow;
+import dev.waggle.protocol.network.ServiceRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,13 +1,13 @@
 package dev.waggle.agent.core.lease;
 
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.Attach;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.Subnet;
+import dev.waggle.protocol.network.Attach;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -2,9 +2,9 @@ package dev.waggle.agent.core.lease;
 
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.net.Subnet;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Optional;
 

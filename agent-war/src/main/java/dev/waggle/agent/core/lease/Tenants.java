@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.lease;
 
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

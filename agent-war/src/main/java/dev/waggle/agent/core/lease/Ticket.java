@@ -3,11 +3,11 @@ package dev.waggle.agent.core.lease;
 import dev.waggle.agent.core.lease.AttachAnswer.Granted;
 import dev.waggle.agent.core.lease.AttachAnswer.Refused;
 import dev.waggle.agent.core.lease.AttachAnswer.Waiting;
-import dev.waggle.dispatch.network.Attach;
-import dev.waggle.dispatch.network.Attach.Step;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.LeaseClaims;
+import dev.waggle.protocol.network.Attach;
+import dev.waggle.protocol.network.Attach.Step;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -2,12 +2,12 @@ package dev.waggle.agent.core.localnet;
 
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MeshPort;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MeshPort;
+import dev.waggle.protocol.network.ServiceRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

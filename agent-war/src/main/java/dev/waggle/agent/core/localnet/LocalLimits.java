@@ -2,10 +2,10 @@ package dev.waggle.agent.core.localnet;
 
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.MeshPort;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.protocol.network.MeshPort;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.waggle.agent.core.localnet;
 
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,9 +4,9 @@ import static dev.waggle.agent.core.mesh.MeshRules.ANY_BRIDGE;
 import static dev.waggle.agent.core.mesh.MeshRules.ANY_VXLAN;
 
 import dev.waggle.agent.core.network.Devices;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NodeRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

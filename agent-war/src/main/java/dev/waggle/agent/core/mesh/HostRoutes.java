@@ -2,7 +2,7 @@ package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.mesh.Wiring.At;
 import dev.waggle.agent.core.network.Devices;
-import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -5,7 +5,7 @@ import static dev.waggle.agent.core.mesh.MeshRules.device;
 import static dev.waggle.agent.core.mesh.Wiring.HOST;
 
 import dev.waggle.agent.core.network.Audit;
-import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -4,10 +4,10 @@ import static dev.waggle.agent.core.mesh.MeshRules.ANY_BRIDGE;
 import static dev.waggle.agent.core.mesh.MeshRules.quoted;
 
 import dev.waggle.agent.core.mesh.MeshPlan.DualStack;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MeshPort;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;

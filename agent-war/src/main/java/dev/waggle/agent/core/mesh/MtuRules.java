@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.mesh;
 
-import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

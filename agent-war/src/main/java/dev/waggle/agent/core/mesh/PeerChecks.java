@@ -2,12 +2,12 @@ package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.network.Reach;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

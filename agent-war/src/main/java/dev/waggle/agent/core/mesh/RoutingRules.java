@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.network.HostAddresses;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.net.Subnet;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,10 +2,10 @@ package dev.waggle.agent.core.mesh;
 
 import dev.waggle.agent.core.mesh.MeshPlan.Neighbour;
 import dev.waggle.agent.core.network.Devices;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv6Pool;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NodeRow;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.network.CollectionDiff;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.ServiceRow;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

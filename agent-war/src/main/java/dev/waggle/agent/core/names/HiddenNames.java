@@ -2,10 +2,10 @@ package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.names.NetworkNames.Claim;
 import dev.waggle.agent.core.network.PinnedName;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

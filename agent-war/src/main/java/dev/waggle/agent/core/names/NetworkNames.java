@@ -2,11 +2,11 @@ package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.network.Bag;
 import dev.waggle.agent.core.network.CollectionDiff;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MemberRow.Duty;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.ServiceRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package dev.waggle.agent.core.names;
 
 import dev.waggle.agent.core.mesh.NameRules.Asker;
 import dev.waggle.agent.core.network.DnsClients.Client;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.net.ServerPair;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

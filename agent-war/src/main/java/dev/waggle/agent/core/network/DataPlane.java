@@ -1,9 +1,9 @@
 package dev.waggle.agent.core.network;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkForm;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkForm;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.network;
 
-import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Copies;
+import dev.waggle.protocol.network.MemberRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

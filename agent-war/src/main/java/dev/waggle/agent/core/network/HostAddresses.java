@@ -1,10 +1,10 @@
 package dev.waggle.agent.core.network;
 
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.Subnet;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;

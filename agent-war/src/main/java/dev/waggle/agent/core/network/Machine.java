@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.network;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NodeRow;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

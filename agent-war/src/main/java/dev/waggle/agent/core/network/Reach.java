@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.network;
 
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NodeRow;
 import java.util.Map;
 
 /**

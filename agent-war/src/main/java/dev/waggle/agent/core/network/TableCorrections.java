@@ -1,11 +1,11 @@
 package dev.waggle.agent.core.network;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MemberRow.Duty;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

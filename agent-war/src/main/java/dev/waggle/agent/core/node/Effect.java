@@ -2,9 +2,9 @@ package dev.waggle.agent.core.node;
 
 import dev.waggle.agent.core.task.LocalTask;
 import dev.waggle.agent.core.task.TaskAction;
-import dev.waggle.dispatch.Fence;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.Fence;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.node;
 
-import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.NodeFaults;
 import java.util.List;
 
 /**

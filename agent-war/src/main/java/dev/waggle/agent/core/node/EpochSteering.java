@@ -1,12 +1,12 @@
 package dev.waggle.agent.core.node;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.RefusedRestores;
-import dev.waggle.dispatch.RefusedRestores.Refusal;
-import dev.waggle.dispatch.RefusedRestores.WayBack;
-import dev.waggle.dispatch.RestoredManager;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.RefusedRestores;
+import dev.waggle.protocol.RefusedRestores.Refusal;
+import dev.waggle.protocol.RefusedRestores.WayBack;
+import dev.waggle.protocol.RestoredManager;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.waggle.agent.core.report;
 
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.session;
 
-import dev.waggle.dispatch.ManagerAddress;
+import dev.waggle.protocol.ManagerAddress;
 
 /**
  * A way to the leader.

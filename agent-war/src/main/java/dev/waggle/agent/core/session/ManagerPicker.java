@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.session;
 
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.ManagerAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

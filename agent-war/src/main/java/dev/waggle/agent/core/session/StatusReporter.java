@@ -2,8 +2,8 @@ package dev.waggle.agent.core.session;
 
 import dev.waggle.agent.core.node.NodeTasks;
 import dev.waggle.agent.core.report.StatusOutbox;
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.TaskStatusUpdate;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

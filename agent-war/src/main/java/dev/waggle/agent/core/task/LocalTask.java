@@ -1,9 +1,9 @@
 package dev.waggle.agent.core.task;
 
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.AssignedTask;
 
 /**
  * A task as its node keeps it: what was asked and what was seen.

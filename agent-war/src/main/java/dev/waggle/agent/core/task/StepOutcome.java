@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.task;
 
-import dev.waggle.dispatch.Brief;
+import dev.waggle.protocol.Brief;
 import java.util.Optional;
 
 /** How an action of the engine ended, or how far it is. */

@@ -1,7 +1,7 @@
 package dev.waggle.agent.core.task;
 
-import dev.waggle.dispatch.Brief;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.Brief;
 import java.util.Optional;
 
 /** The one next thing to do for a task. Each is safe to repeat after a crash. */

@@ -1,12 +1,12 @@
 package dev.waggle.agent.core.volume;
 
 import dev.waggle.agent.core.task.TaskAction;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.id.VolumeId;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountType;
+import dev.waggle.protocol.AssignedTask;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.waggle.agent.core.volume;
 
-import dev.waggle.dispatch.volume.VolumeOrder;
-import dev.waggle.dispatch.volume.VolumeOutcome;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.protocol.volume.VolumeOrder;
+import dev.waggle.protocol.volume.VolumeOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

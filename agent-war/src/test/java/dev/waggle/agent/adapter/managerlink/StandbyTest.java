@@ -2,8 +2,8 @@ package dev.waggle.agent.adapter.managerlink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.ManagerAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

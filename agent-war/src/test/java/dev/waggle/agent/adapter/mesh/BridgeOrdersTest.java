@@ -8,7 +8,7 @@ import dev.waggle.agent.core.network.Audit;
 import dev.waggle.agent.core.network.Bridges.Kept;
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.NetworkTable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.waggle.agent.adapter.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.MemberRow.Duty;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.core.mesh.MeshContract;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MemberRow.Duty;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

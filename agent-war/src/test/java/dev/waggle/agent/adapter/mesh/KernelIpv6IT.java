@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.MeshPort;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.protocol.network.MeshPort;
+import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

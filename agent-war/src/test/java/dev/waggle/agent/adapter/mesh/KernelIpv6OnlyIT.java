@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

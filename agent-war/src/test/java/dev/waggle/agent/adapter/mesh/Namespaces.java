@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.os.Programs;
-import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.protocol.network.MemberRow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

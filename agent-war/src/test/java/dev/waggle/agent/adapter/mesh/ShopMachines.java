@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.os.Programs;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

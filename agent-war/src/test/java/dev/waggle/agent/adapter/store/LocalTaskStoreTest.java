@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.task.LocalTask;
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.ManagerAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Shop;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.node.FileStamp;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.adapter.engine.TaskContainers;
 import dev.waggle.agent.adapter.engine.TaskRef;
-import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.exec.ExecFrame;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -2,8 +2,8 @@ package dev.waggle.agent.app.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.logs.LogPiece;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.logs.LogPiece;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.adapter.engine.TaskOutput.Flow;
-import dev.waggle.dispatch.logs.LogPiece;
-import dev.waggle.dispatch.logs.LogQuestion;
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogQuestion;
+import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

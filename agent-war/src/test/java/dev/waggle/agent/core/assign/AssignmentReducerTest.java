@@ -6,12 +6,12 @@ import static dev.waggle.agent.core.TestTasks.fence;
 import static dev.waggle.agent.core.TestTasks.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.AssignmentChange;
-import dev.waggle.dispatch.AssignmentSet;
-import dev.waggle.dispatch.Fence;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.AssignmentChange;
+import dev.waggle.protocol.AssignmentSet;
+import dev.waggle.protocol.Fence;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

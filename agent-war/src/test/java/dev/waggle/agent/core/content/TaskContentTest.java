@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.ConfigId;
 import dev.waggle.model.id.SecretId;
 import dev.waggle.model.meta.Extra;
@@ -21,6 +20,7 @@ import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.FileTarget;
 import dev.waggle.model.spec.container.SecretReference;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;

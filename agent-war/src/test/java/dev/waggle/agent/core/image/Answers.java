@@ -2,9 +2,9 @@ package dev.waggle.agent.core.image;
 
 import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.assign.AssignedWork;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ImageQuestion;
-import dev.waggle.dispatch.ManagerMessage;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ImageQuestion;
+import dev.waggle.protocol.ManagerMessage;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

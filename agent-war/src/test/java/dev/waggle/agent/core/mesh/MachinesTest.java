@@ -8,7 +8,7 @@ import dev.waggle.agent.core.TestTasks;
 import dev.waggle.agent.core.localnet.LocalSites;
 import dev.waggle.agent.core.network.Machine;
 import dev.waggle.agent.core.network.Site;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.mesh.PeerChecks.Check;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

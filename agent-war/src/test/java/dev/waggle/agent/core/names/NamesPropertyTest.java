@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.RandomTables;
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.model.net.Ipv4;
+import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.testing.SeedShare;
 import java.util.List;
 import java.util.Map;

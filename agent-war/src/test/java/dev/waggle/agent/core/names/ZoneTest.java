@@ -5,9 +5,9 @@ import static dev.waggle.agent.core.network.Shop.FRONT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.network.Shop;
-import dev.waggle.dispatch.network.MemberRow.Duty;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

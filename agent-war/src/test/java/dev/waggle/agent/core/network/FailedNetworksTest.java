@@ -2,7 +2,7 @@ package dev.waggle.agent.core.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.NetworkTable;
 import org.junit.jupiter.api.Test;
 
 class FailedNetworksTest {

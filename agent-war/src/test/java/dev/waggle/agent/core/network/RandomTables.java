@@ -1,14 +1,14 @@
 package dev.waggle.agent.core.network;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MemberRow.Duty;
-import dev.waggle.dispatch.network.MeshPort;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.spec.network.PortProtocol;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.MeshPort;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
+import dev.waggle.protocol.network.ServiceRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

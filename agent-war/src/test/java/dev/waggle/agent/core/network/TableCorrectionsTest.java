@@ -2,9 +2,9 @@ package dev.waggle.agent.core.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MemberRow.Duty;
-import dev.waggle.dispatch.network.NetworkTable;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MemberRow.Duty;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.waggle.agent.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeFaults;
+import dev.waggle.protocol.NodeFaults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

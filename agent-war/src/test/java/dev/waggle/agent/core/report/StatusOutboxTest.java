@@ -4,9 +4,9 @@ import static dev.waggle.agent.core.TestTasks.THEN;
 import static dev.waggle.agent.core.TestTasks.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

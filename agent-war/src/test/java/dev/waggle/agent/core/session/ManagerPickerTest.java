@@ -2,8 +2,8 @@ package dev.waggle.agent.core.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.ManagerAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

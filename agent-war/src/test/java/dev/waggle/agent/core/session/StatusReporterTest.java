@@ -5,10 +5,10 @@ import static dev.waggle.agent.core.TestTasks.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.core.node.NodeTasks;
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

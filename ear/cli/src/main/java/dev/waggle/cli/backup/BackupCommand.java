@@ -1,7 +1,6 @@
 package dev.waggle.cli.backup;
 
 import dev.waggle.cli.PrivateFile;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
@@ -13,6 +12,7 @@ import dev.waggle.node.WholeFile;
 import dev.waggle.node.backup.BackupFile;
 import dev.waggle.node.backup.BackupHeader;
 import dev.waggle.node.backup.BadBackup;
+import dev.waggle.protocol.Paths;
 import dev.waggle.up.Arguments;
 import java.io.IOException;
 import java.io.PrintStream;

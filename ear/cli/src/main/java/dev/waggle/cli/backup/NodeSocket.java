@@ -1,8 +1,8 @@
 package dev.waggle.cli.backup;
 
 import dev.waggle.cli.DockerClient;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.node.LocalHttpExchange;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;

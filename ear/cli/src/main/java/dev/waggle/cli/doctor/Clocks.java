@@ -6,9 +6,9 @@ import static dev.waggle.cli.doctor.Finding.unknown;
 import static dev.waggle.cli.doctor.Finding.warn;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.Paths;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;

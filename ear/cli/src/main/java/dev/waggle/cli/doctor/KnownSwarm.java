@@ -1,11 +1,5 @@
 package dev.waggle.cli.doctor;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.json.SummedJson;
@@ -15,6 +9,12 @@ import dev.waggle.node.AgentSocket;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

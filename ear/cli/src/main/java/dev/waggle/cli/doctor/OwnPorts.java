@@ -4,7 +4,7 @@ import static dev.waggle.cli.doctor.Finding.fail;
 import static dev.waggle.cli.doctor.Finding.ok;
 import static dev.waggle.cli.doctor.Finding.warn;
 
-import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.ArrayList;

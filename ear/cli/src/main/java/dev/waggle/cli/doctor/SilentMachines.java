@@ -5,7 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import dev.waggle.cli.doctor.Finding.Unanswered;
-import dev.waggle.dispatch.network.NodeRow;
+import dev.waggle.protocol.network.NodeRow;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

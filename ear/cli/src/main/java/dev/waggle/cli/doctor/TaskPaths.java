@@ -1,9 +1,9 @@
 package dev.waggle.cli.doctor;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.model.spec.network.PortProtocol;
 import dev.waggle.node.host.LinkedNamespaces;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

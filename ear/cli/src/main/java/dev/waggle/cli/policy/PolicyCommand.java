@@ -1,8 +1,8 @@
 package dev.waggle.cli.policy;
 
 import dev.waggle.cli.command.Failure;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.protocol.Paths;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;

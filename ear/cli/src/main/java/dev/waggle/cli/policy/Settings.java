@@ -1,8 +1,8 @@
 package dev.waggle.cli.policy;
 
 import dev.waggle.cli.command.Failure;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.model.meta.Words;
+import dev.waggle.protocol.Paths;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.waggle.cli.top;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.waggle.cli.command.Failure;
-import dev.waggle.dispatch.Paths;
+import dev.waggle.protocol.Paths;
 import java.net.URLEncoder;
 import java.util.ArrayDeque;
 import java.util.Deque;

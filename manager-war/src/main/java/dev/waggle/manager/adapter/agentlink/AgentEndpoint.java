@@ -1,11 +1,5 @@
 package dev.waggle.manager.adapter.agentlink;
 
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.Headers;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.Paths;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
@@ -13,6 +7,12 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage;
+import dev.waggle.protocol.Headers;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.SessionId;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.agentlink;
 
-import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.protocol.ManagerMessage;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.agentlink;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.manager.core.agents.dispatch.DriverRequest;
 import dev.waggle.manager.core.membership.cluster.SecretDrivers;
 import dev.waggle.manager.core.state.decision.Proposals;
@@ -8,6 +7,7 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.CallCounts;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.SecretValue;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.agentlink;
 
-import dev.waggle.dispatch.Paths;
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.SecretValue;
 import jakarta.inject.Inject;
 import jakarta.servlet.annotation.WebServlet;
 import jakarta.servlet.http.HttpServlet;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.gate;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.access.SessionThreads;
 import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.protocol.Headers;
 import io.netty.util.concurrent.FastThreadLocal;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;

@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.gate;
 import static dev.waggle.manager.adapter.gate.handler.HandlerTable.Row.engine;
 import static dev.waggle.manager.adapter.gate.handler.HandlerTable.Row.swarm;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.agents.AssignmentStreams;
 import dev.waggle.manager.adapter.gate.agents.CallOffer;
 import dev.waggle.manager.adapter.gate.agents.ContainerSearch;
@@ -45,6 +44,7 @@ import dev.waggle.manager.adapter.gate.network.StandaloneContainers;
 import dev.waggle.manager.adapter.gate.network.TaskFilter;
 import dev.waggle.manager.adapter.gate.network.TopNetworks;
 import dev.waggle.node.SharedSocket;
+import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.gate;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.gate.upstream.LocalServer;
 import dev.waggle.node.HttpCalls;
+import dev.waggle.protocol.Headers;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.URI;

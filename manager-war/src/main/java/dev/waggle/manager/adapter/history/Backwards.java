@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.reading.history.EntryRange;
 import dev.waggle.manager.core.reading.history.HistoryCursor;
 import dev.waggle.manager.core.reading.history.HistoryKey;
@@ -8,6 +7,7 @@ import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.manager.core.reading.history.HistoryQuery;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.HistoryTail;
+import dev.waggle.protocol.Epoch;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.reading.history.HistoryKey;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Epoch;
 import jakarta.persistence.Column;
 import jakarta.persistence.Embeddable;
 import java.io.Serializable;

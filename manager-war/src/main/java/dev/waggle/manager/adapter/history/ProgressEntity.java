@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.history;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Epoch;
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.host;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
@@ -10,6 +9,7 @@ import dev.waggle.model.spec.Platform;
 import dev.waggle.node.EnginePlugins;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
+import dev.waggle.protocol.SecretValue;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

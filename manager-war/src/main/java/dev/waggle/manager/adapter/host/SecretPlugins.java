@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.host;
 
-import dev.waggle.dispatch.Brief;
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.membership.cluster.SecretDrivers;
@@ -13,6 +11,8 @@ import dev.waggle.node.EnginePlugins;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
+import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.SecretValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.NodeIdentity;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.host.BootId;
+import dev.waggle.protocol.Epoch;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -2,10 +2,6 @@ package dev.waggle.manager.adapter.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
@@ -13,6 +9,10 @@ import dev.waggle.node.DiskSpace;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.UnlockedCredentials;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Place;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.dispatch.NodeIdentity.Place;
+import dev.waggle.protocol.NodeIdentity.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

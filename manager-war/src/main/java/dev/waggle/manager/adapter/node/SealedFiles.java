@@ -2,13 +2,13 @@ package dev.waggle.manager.adapter.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.UnlockKeys;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
 import dev.waggle.node.UnlockedCredentials;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeCredentials;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.raft;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.membership.raft.RaftTuning;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Epoch;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

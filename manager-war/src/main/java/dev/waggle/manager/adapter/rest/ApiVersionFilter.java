@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.rest.write.Sent;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.protocol.Headers;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.container.ContainerRequestContext;

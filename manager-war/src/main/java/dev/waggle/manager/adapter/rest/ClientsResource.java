@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.membership.cluster.ClientCommands;
 import dev.waggle.manager.core.membership.cluster.ClientIssuer;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.api.ClientGrant;
 import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.model.api.EngineVersion;
+import dev.waggle.protocol.Headers;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.container.ContainerResponseFilter;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.manager.core.deciders.schedule.PlacementReport;
 import dev.waggle.manager.core.deciders.text.Texts;
@@ -12,6 +11,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.console.RecentSearches;
 import dev.waggle.manager.core.reading.history.HistoryCursor;
 import dev.waggle.manager.core.reading.history.HistoryPage;
@@ -14,6 +13,7 @@ import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

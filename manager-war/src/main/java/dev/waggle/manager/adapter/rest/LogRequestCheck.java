@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Headers;
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.agents.logs.LogOrder;
 import dev.waggle.manager.core.reading.lists.TaskAnswers;
@@ -15,6 +13,8 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.protocol.Headers;
+import dev.waggle.protocol.logs.LogSelection;
 import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.openapi.OpenApi;
+import dev.waggle.protocol.Paths;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import java.util.Map;

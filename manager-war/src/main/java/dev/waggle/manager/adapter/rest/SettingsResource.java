@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;

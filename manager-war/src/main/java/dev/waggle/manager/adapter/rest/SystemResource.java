@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.EngineVersion;
 import dev.waggle.node.WaggleVersion;
+import dev.waggle.protocol.Headers;
 import jakarta.inject.Inject;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.GET;

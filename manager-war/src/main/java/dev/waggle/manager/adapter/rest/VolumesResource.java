@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.commands.volume.VolumeCommands;
 import dev.waggle.manager.core.deciders.csi.VolumeTroubles;
 import dev.waggle.manager.core.reading.lists.VolumeList;
@@ -15,6 +14,7 @@ import dev.waggle.model.object.volume.Publication;
 import dev.waggle.model.object.volume.VolumePublishStatus;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.volume.VolumeSpec;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;

@@ -2,13 +2,6 @@ package dev.waggle.manager.adapter.security;
 
 import static dev.waggle.manager.core.state.Rejection.EngineKind.SYSTEM;
 
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.JoinRequest;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.Paths;
-import dev.waggle.dispatch.RenewGrant;
-import dev.waggle.dispatch.RenewRequest;
-import dev.waggle.dispatch.RootAnswer;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.security.JoinOutcome.Granted;
@@ -19,6 +12,13 @@ import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls.Identified;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.JoinRequest;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.RenewGrant;
+import dev.waggle.protocol.RenewRequest;
+import dev.waggle.protocol.RootAnswer;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.RenewGrant;
 
 /**
  * The result of asking a manager for a certificate.

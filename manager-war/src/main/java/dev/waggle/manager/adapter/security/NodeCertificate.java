@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.membership.lifecycle.Validity;
+import dev.waggle.protocol.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;

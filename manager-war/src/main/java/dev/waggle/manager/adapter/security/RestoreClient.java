@@ -1,9 +1,5 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.dispatch.Followed;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.membership.backup.CallList.Outcome;
@@ -11,6 +7,10 @@ import dev.waggle.manager.core.membership.backup.CallList.Reply;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.HttpCalls.Identified;
+import dev.waggle.protocol.Followed;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;

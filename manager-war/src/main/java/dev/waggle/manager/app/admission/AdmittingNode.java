@@ -1,13 +1,13 @@
 package dev.waggle.manager.app.admission;
 
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.security.IssuedCertificates;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Optional;

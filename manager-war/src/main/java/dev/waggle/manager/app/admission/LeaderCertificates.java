@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.admission;
 
-import dev.waggle.dispatch.RenewRequest;
 import dev.waggle.manager.adapter.gate.access.KeyGuard;
 import dev.waggle.manager.adapter.security.CaOrder;
 import dev.waggle.manager.adapter.security.CertificateAuthority;
@@ -21,6 +20,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.RenewRequest;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

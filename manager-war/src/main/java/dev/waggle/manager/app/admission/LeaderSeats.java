@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.admission;
 
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.manager.CurrentManager;
 import dev.waggle.manager.core.membership.cluster.Admitted;
@@ -14,6 +13,7 @@ import dev.waggle.manager.core.state.Rejection.StoreCode;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.RaftSeat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.backup;
 
-import dev.waggle.dispatch.Followed;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.core.membership.backup.BackupCommands;
 import dev.waggle.manager.core.membership.backup.BackupService;
@@ -18,6 +17,7 @@ import dev.waggle.node.backup.BackupFile;
 import dev.waggle.node.backup.BackupHeader;
 import dev.waggle.node.backup.BackupWriter;
 import dev.waggle.node.backup.BadBackup;
+import dev.waggle.protocol.Followed;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

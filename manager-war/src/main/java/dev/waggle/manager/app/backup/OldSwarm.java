@@ -1,8 +1,5 @@
 package dev.waggle.manager.app.backup;
 
-import dev.waggle.dispatch.Brief;
-import dev.waggle.dispatch.Followed;
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.adapter.security.RestoreClient.Answered;
@@ -11,6 +8,9 @@ import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.Followed;
+import dev.waggle.protocol.ManagerAddress;
 import java.io.IOException;
 import java.net.Proxy;
 import java.net.Socket;

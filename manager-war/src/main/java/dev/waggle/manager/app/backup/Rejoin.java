@@ -1,13 +1,5 @@
 package dev.waggle.manager.app.backup;
 
-import dev.waggle.dispatch.Brief;
-import dev.waggle.dispatch.Followed;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RefusedRestores;
-import dev.waggle.dispatch.RefusedRestores.WayBack;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.adapter.security.ReloadableTls;
@@ -23,6 +15,14 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.net.HostAndPort;
+import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.Followed;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RefusedRestores;
+import dev.waggle.protocol.RefusedRestores.WayBack;
+import dev.waggle.protocol.RestoredManager;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

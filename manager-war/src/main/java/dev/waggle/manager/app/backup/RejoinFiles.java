@@ -1,11 +1,5 @@
 package dev.waggle.manager.app.backup;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.Followed;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RefusedRestores;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.core.membership.backup.Outlived;
 import dev.waggle.manager.core.membership.backup.RejoinRule;
 import dev.waggle.manager.core.membership.backup.RejoinRule.Decision;
@@ -15,6 +9,12 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.LastLeader;
 import dev.waggle.node.RestoreFiles;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.Followed;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RefusedRestores;
+import dev.waggle.protocol.RestoredManager;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;

@@ -1,10 +1,5 @@
 package dev.waggle.manager.app.backup;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.Followed;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.security.ReloadableTls;
 import dev.waggle.manager.adapter.security.RestoreClient;
 import dev.waggle.manager.app.manager.CurrentManager;
@@ -14,6 +9,11 @@ import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.Followed;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.console;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.listener.GateException;
 import dev.waggle.manager.adapter.node.Addressing;
@@ -10,6 +9,7 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.node.Recheck;
+import dev.waggle.protocol.Paths;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;

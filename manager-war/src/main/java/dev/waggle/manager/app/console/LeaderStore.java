@@ -1,7 +1,5 @@
 package dev.waggle.manager.app.console;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.app.manager.CurrentManager;
@@ -13,6 +11,8 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.node.HttpAnswer;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.time.Duration;

@@ -1,10 +1,5 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
@@ -31,6 +26,11 @@ import dev.waggle.manager.core.state.usage.Figures;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Hosting;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SessionId;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -1,11 +1,5 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.adapter.gate.access.Managers;
 import dev.waggle.manager.adapter.gate.agents.HeartbeatReceiver;
 import dev.waggle.manager.adapter.gate.upstream.LeaderView;
@@ -38,6 +32,12 @@ import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.usage.Figures;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SessionId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

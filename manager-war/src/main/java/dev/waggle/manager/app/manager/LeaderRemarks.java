@@ -1,13 +1,13 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.agents.dispatch.ShownAnswer;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.time.Duration;

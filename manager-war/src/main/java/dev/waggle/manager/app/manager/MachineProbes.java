@@ -1,9 +1,5 @@
 package dev.waggle.manager.app.manager;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.Paths;
-import dev.waggle.dispatch.ProbeAnswer;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.agentlink.Prober;
 import dev.waggle.manager.adapter.node.Greetings;
@@ -13,6 +9,10 @@ import dev.waggle.manager.core.agents.dispatch.ProbeResult;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.CallCounts;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.ProbeAnswer;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

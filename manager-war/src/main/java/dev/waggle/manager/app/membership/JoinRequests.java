@@ -1,8 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.JoinRequest;
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.adapter.node.Addresses;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.SystemInterfaces;
@@ -19,6 +16,9 @@ import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.node.host.Routing;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.JoinRequest;
+import dev.waggle.protocol.NodeCredentials;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.node.NodeHome;
 import dev.waggle.manager.core.membership.lifecycle.NodeFacts;
 import dev.waggle.manager.core.membership.lifecycle.OpenLog;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.NodeIdentity;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.history.HistoryFeed;
 import dev.waggle.manager.app.manager.MachineProbes;
 import dev.waggle.manager.app.manager.ManagerRuntime;
@@ -10,6 +9,7 @@ import dev.waggle.manager.core.membership.lifecycle.Roster;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.ObjectKind;
+import dev.waggle.protocol.NodeIdentity;
 import java.util.List;
 import java.util.function.Consumer;
 

@@ -1,8 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.node.NodeHome;
@@ -17,6 +14,9 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.ByEngine;
 import dev.waggle.manager.core.state.Rejection.EngineKind;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,11 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.ManagerLife.LogFault;
-import dev.waggle.dispatch.ManagerLife.LostEntry;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.adapter.raft.RaftGroup;
 import dev.waggle.manager.app.manager.CurrentManager;
@@ -19,6 +13,12 @@ import dev.waggle.manager.core.membership.raft.RaftStatus;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.ManagerLife.LogFault;
+import dev.waggle.protocol.ManagerLife.LostEntry;
+import dev.waggle.protocol.NodeIdentity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.history.HistoryFeed;
 import dev.waggle.manager.adapter.history.HistoryProjector;
 import dev.waggle.manager.adapter.node.Addressing;
@@ -23,6 +21,8 @@ import dev.waggle.manager.core.membership.raft.RaftTuning;
 import dev.waggle.manager.core.membership.raft.StoredSnapshot;
 import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RaftSeat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;

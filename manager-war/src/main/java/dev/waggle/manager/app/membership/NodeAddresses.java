@@ -1,8 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.manager.adapter.node.Addresses;
 import dev.waggle.manager.adapter.node.Addresses.Resolved;
 import dev.waggle.manager.adapter.node.Addressing;
@@ -14,6 +11,9 @@ import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.net.HostAndPort;
 import dev.waggle.model.net.IpVersion;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Listeners;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.app.backup.Backups;
 import dev.waggle.manager.core.membership.backup.RestoredState;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
@@ -19,6 +18,7 @@ import dev.waggle.model.api.RestoreRequest;
 import dev.waggle.model.api.SwarmInitRequest;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.NodeIdentity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

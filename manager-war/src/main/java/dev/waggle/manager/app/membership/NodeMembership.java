@@ -1,6 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.adapter.gate.Gate;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.events.EventJournal;
@@ -28,6 +27,7 @@ import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.NodeIdentity;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;

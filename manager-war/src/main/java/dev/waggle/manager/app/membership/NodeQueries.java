@@ -1,9 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.AddressChange;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery;
@@ -34,6 +30,10 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.node.AgentDirectory;
 import dev.waggle.node.RestoreFiles;
 import dev.waggle.node.ToldRole;
+import dev.waggle.protocol.AddressChange;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RestoredManager;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

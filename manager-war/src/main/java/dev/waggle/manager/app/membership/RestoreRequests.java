@@ -1,12 +1,5 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.adapter.node.Addresses;
 import dev.waggle.manager.adapter.node.Addressing;
 import dev.waggle.manager.adapter.security.ExternalRoot;
@@ -39,6 +32,13 @@ import dev.waggle.model.object.node.NodeDescription;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Listeners;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,16 +1,16 @@
 package dev.waggle.manager.app.membership;
 
-import dev.waggle.dispatch.AddressChange;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.Paths;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.app.manager.PeerHttp;
 import dev.waggle.manager.core.membership.cluster.Admission;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.node.HttpAnswer;
+import dev.waggle.protocol.AddressChange;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.RaftSeat;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

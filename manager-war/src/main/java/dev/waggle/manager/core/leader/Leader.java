@@ -1,12 +1,5 @@
 package dev.waggle.manager.core.leader;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.ImageQuestion;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SessionId;
-import dev.waggle.dispatch.volume.VolumeOutcome;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
 import dev.waggle.manager.core.agents.dispatch.HeardByLog;
@@ -29,6 +22,13 @@ import dev.waggle.manager.core.state.decision.Outcome;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.usage.Figures;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.ImageQuestion;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.volume.VolumeOutcome;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -5,7 +5,6 @@ import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.commands.payload.Driven;
 import dev.waggle.manager.core.commands.payload.Payloads;
@@ -15,6 +14,7 @@ import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.manager.core.state.decision.Undecided;
+import dev.waggle.protocol.SecretValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

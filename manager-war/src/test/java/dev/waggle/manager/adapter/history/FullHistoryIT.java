@@ -3,10 +3,10 @@ package dev.waggle.manager.adapter.history;
 import static dev.waggle.manager.core.Clusters.service;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.reading.history.EntryLog;
 import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Epoch;
 import dev.waggle.testing.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,6 @@ import static dev.waggle.manager.core.Clusters.serviceId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.reading.history.EntryLog;
 import dev.waggle.manager.core.reading.history.HistoryCursor;
@@ -27,6 +26,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.SecretSpec;
+import dev.waggle.protocol.Epoch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

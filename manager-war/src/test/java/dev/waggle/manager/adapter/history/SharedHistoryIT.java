@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.reading.history.EntryLog;
 import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.manager.core.reading.history.HistoryQuery;
@@ -13,6 +12,7 @@ import dev.waggle.manager.core.reading.history.HistoryRows;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.StoredObject;
+import dev.waggle.protocol.Epoch;
 import dev.waggle.testing.PrivatePostgres;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.history;
 import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.reading.history.EntryLog;
 import dev.waggle.manager.core.reading.history.HistoryCursor;
 import dev.waggle.manager.core.reading.history.HistoryLine;
@@ -14,6 +13,7 @@ import dev.waggle.manager.core.state.Applied;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.policy.Label;
+import dev.waggle.protocol.Epoch;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.waggle.manager.adapter.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.node.EnginePlugins;
+import dev.waggle.protocol.SecretValue;
 import dev.waggle.testing.FakeNode;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;

@@ -3,11 +3,11 @@ package dev.waggle.manager.adapter.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.MembershipFile;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Place;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -3,9 +3,9 @@ package dev.waggle.manager.adapter.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.app.Identities;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

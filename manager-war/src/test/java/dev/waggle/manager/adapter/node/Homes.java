@@ -1,17 +1,17 @@
 package dev.waggle.manager.adapter.node;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
-import dev.waggle.dispatch.NodeIdentity.Place;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Listeners;
+import dev.waggle.protocol.NodeIdentity.Place;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeIdentity.Stage;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,13 @@ package dev.waggle.manager.adapter.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Place;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.lifecycle.PendingJoin;
 import dev.waggle.model.spec.Role;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Place;
+import dev.waggle.protocol.RaftSeat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

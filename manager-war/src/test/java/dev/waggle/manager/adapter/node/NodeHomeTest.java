@@ -3,9 +3,9 @@ package dev.waggle.manager.adapter.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.NodeIdentity.Place;
 import dev.waggle.json.EngineJson;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.NodeIdentity.Place;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

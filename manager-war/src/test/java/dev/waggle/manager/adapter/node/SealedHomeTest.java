@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.UnlockKeys;
 import dev.waggle.node.NodeDirectory;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeCredentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

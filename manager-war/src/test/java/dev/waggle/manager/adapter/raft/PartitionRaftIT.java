@@ -4,7 +4,6 @@ import static dev.waggle.manager.core.membership.raft.RecordingMachine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.DirectoryFiles;
 import dev.waggle.manager.adapter.raft.disk.LogCipher;
@@ -15,6 +14,7 @@ import dev.waggle.manager.core.membership.raft.RaftStartException;
 import dev.waggle.manager.core.membership.raft.RaftTuning;
 import dev.waggle.manager.core.membership.raft.RecordingMachine;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Epoch;
 import dev.waggle.testing.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest;
 
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.raft.EntryCodec;
 import dev.waggle.manager.adapter.rest.network.NetworkForms;
@@ -38,6 +37,7 @@ import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.testing.NetworkFixtures;
 import dev.waggle.testing.SpecFields;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.reading.history.HistoryCursor;
@@ -11,6 +10,7 @@ import dev.waggle.manager.core.reading.history.HistoryPage;
 import dev.waggle.manager.core.reading.history.HistoryQuery;
 import dev.waggle.manager.core.reading.history.Recording;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.protocol.Epoch;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

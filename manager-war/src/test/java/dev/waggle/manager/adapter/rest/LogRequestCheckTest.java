@@ -8,11 +8,11 @@ import static dev.waggle.manager.core.Clusters.taskId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.manager.core.agents.logs.LogOrder;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.protocol.logs.LogSelection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -2,8 +2,8 @@ package dev.waggle.manager.adapter.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.membership.cluster.ClientRules;
+import dev.waggle.protocol.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;

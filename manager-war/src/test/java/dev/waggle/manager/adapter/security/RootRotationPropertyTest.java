@@ -3,8 +3,6 @@ package dev.waggle.manager.adapter.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher;
@@ -14,6 +12,8 @@ import dev.waggle.manager.core.membership.cluster.RootCommands;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.security;
 
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.NodeCredentials;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
@@ -20,6 +18,8 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.CaConfig;
 import dev.waggle.model.spec.cluster.ClusterSpec;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.NodeCredentials;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;

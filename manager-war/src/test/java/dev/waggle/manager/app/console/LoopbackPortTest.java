@@ -6,11 +6,11 @@ import static dev.waggle.model.object.ConsoleRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.Headers;
 import dev.waggle.testing.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;

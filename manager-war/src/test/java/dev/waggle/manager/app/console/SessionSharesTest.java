@@ -8,8 +8,6 @@ import static dev.waggle.model.object.ConsoleRole.ADMINISTRATOR;
 import static dev.waggle.model.object.ConsoleRole.VIEWER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Headers;
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.Eventually;
@@ -30,6 +28,8 @@ import dev.waggle.manager.core.reading.history.HistoryCursor;
 import dev.waggle.manager.core.reading.history.HistoryTail;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.Headers;
+import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package dev.waggle.manager.app.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
@@ -12,6 +11,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.data.DataReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

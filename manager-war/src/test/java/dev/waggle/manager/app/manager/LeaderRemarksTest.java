@@ -3,11 +3,11 @@ package dev.waggle.manager.app.manager;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.ManagerAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

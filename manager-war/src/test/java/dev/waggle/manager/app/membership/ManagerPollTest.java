@@ -3,10 +3,10 @@ package dev.waggle.manager.app.membership;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.ManagerAddress;
 import dev.waggle.manager.adapter.node.LockedGreeting;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.ManagerAddress;
 import dev.waggle.testing.FreePorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;

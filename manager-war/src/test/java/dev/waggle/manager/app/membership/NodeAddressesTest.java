@@ -2,10 +2,10 @@ package dev.waggle.manager.app.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.manager.app.Identities;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity.Listeners;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

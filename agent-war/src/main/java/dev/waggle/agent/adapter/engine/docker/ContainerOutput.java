@@ -1,7 +1,7 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.dispatch.logs.LogSelection;
+import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package dev.waggle.agent.adapter.engine.docker;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.TaskOutput;
 import dev.waggle.agent.core.task.ContainerView.Phase;
-import dev.waggle.dispatch.logs.LogSelection;
+import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.waggle.agent.adapter.engine.docker;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.protocol.AssignedTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -6,7 +6,7 @@ import dev.waggle.agent.adapter.engine.docker.pull.WantedImage;
 import dev.waggle.agent.adapter.engine.docker.translate.ContainerSpecTranslator;
 import dev.waggle.agent.adapter.engine.docker.translate.ImageRef;
 import dev.waggle.agent.core.task.StepOutcome.Progress;
-import dev.waggle.dispatch.AssignedTask;
+import dev.waggle.protocol.AssignedTask;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.waggle.agent.adapter.engine.host;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.dispatch.data.DataReport.HostPath;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.data.DataReport.HostPath;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;

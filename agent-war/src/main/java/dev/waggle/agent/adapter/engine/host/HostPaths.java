@@ -2,9 +2,9 @@ package dev.waggle.agent.adapter.engine.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.dispatch.data.DataReport.Content;
-import dev.waggle.dispatch.data.DataReport.HostPath;
 import dev.waggle.node.host.BootId;
+import dev.waggle.protocol.data.DataReport.Content;
+import dev.waggle.protocol.data.DataReport.HostPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemLoopException;

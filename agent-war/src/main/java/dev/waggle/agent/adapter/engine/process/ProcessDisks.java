@@ -3,8 +3,8 @@ package dev.waggle.agent.adapter.engine.process;
 import dev.waggle.agent.adapter.engine.host.DiskReads;
 import dev.waggle.agent.adapter.engine.host.HostFacts;
 import dev.waggle.agent.adapter.engine.host.HostPaths;
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
 import java.util.List;
 import java.util.Map;
 

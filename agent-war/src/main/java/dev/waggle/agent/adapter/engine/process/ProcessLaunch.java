@@ -2,8 +2,8 @@ package dev.waggle.agent.adapter.engine.process;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.adapter.engine.host.OwnUser;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.spec.container.ContainerSpec;
+import dev.waggle.protocol.AssignedTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,13 +3,13 @@ package dev.waggle.agent.adapter.engine.process;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.core.network.Devices;
 import dev.waggle.agent.core.network.NetworkFailure;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.net.OverlayPools;
 import dev.waggle.model.object.NetworkAttachment;
 import dev.waggle.model.spec.network.IpamOptions;
+import dev.waggle.protocol.AssignedTask;
 import java.util.ArrayList;
 import java.util.List;
 

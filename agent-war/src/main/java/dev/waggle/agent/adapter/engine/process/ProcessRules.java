@@ -1,7 +1,6 @@
 package dev.waggle.agent.adapter.engine.process;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.container.DnsConfig;
 import dev.waggle.model.spec.container.Healthcheck;
@@ -11,6 +10,7 @@ import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.service.Limit;
 import dev.waggle.model.spec.service.ResourceRequirements;
 import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.protocol.AssignedTask;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

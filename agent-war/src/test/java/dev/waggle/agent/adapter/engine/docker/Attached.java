@@ -1,8 +1,6 @@
 package dev.waggle.agent.adapter.engine.docker;
 
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.meta.Version;
@@ -12,6 +10,8 @@ import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Optional;
 

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
 import org.junit.jupiter.api.Test;
 
 class ContainerSecurityTest {

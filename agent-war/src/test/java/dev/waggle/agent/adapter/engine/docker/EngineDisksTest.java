@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport.Content;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport.Content;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

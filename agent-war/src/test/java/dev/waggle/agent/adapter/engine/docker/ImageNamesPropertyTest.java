@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.waggle.agent.core.TestTasks;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
+import dev.waggle.protocol.AssignedTask;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLDecoder;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.waggle.agent.adapter.engine.EngineFailure;
-import dev.waggle.dispatch.data.DataReport.Content;
-import dev.waggle.dispatch.data.DataReport.HostPath;
+import dev.waggle.protocol.data.DataReport.Content;
+import dev.waggle.protocol.data.DataReport.HostPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

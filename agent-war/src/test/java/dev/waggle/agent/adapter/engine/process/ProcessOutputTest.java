@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.waggle.agent.adapter.engine.ReadLines;
 import dev.waggle.agent.adapter.engine.TaskOutput;
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.logs.LogSelection;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.gate.access;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Certificates.Listing;
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.protocol.Headers;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.AttributeKey;

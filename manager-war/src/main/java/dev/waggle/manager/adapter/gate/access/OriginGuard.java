@@ -1,6 +1,6 @@
 package dev.waggle.manager.adapter.gate.access;
 
-import dev.waggle.dispatch.Headers;
+import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpRequest;
 import java.util.Optional;
 

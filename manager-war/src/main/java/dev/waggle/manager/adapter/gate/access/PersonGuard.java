@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.gate.access;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.core.commands.session.SessionCommands;
 import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.gate.access;
 
-import dev.waggle.dispatch.Headers;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.http.RequestPath;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.protocol.Headers;
+import dev.waggle.protocol.Paths;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

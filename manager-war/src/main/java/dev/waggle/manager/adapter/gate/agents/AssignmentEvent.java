@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.JsonParts;
 import dev.waggle.node.Packing;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.lean.TableBase;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.adapter.gate.handler.ClientConnection;
 import dev.waggle.manager.adapter.gate.handler.Responder;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch;
 import dev.waggle.node.Packing;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.lean.TableBase;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpResponse;

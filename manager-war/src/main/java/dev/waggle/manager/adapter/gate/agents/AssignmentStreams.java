@@ -1,14 +1,14 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SessionId;
-import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.Packing;
 import dev.waggle.node.Threads;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.lean.TableBase;
 import java.lang.ref.WeakReference;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.exec.ContainerOperation;
-import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.BackHandler;
 import dev.waggle.manager.adapter.gate.upstream.Dialer;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.exec.ContainerOperation;
+import dev.waggle.protocol.exec.ExecFrame;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.codec.http.HttpMessage;

@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.waggle.dispatch.exec.ContainerOperation;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
@@ -15,6 +14,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.lookup.TaskNames;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Task;
+import dev.waggle.protocol.exec.ContainerOperation;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.List;

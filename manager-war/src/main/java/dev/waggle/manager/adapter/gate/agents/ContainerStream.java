@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.exec.ContainerOperation;
-import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.gate.http.EngineDialect;
@@ -10,6 +8,8 @@ import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.BackHandler;
 import dev.waggle.manager.adapter.gate.upstream.HalfClose;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.protocol.exec.ContainerOperation;
+import dev.waggle.protocol.exec.ExecFrame;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

@@ -1,13 +1,13 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
-import dev.waggle.dispatch.data.DataReport.DataUser;
-import dev.waggle.dispatch.data.DataReport.HostPath;
-import dev.waggle.dispatch.data.DataReport.UsedMount;
-import dev.waggle.dispatch.data.DataReport.VolumeCopy;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
+import dev.waggle.protocol.data.DataReport.DataUser;
+import dev.waggle.protocol.data.DataReport.HostPath;
+import dev.waggle.protocol.data.DataReport.UsedMount;
+import dev.waggle.protocol.data.DataReport.VolumeCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

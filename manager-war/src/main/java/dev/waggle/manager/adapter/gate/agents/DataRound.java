@@ -1,8 +1,5 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.data.DataFrame;
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.agents.logs.Calls;
 import dev.waggle.manager.core.deciders.data.Inventory;
@@ -10,6 +7,9 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.data.DataFrame;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;

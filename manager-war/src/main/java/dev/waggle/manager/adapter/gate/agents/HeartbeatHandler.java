@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.Route;
@@ -14,6 +12,8 @@ import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HeartbeatCodec;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.SessionId;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.SessionId;
 import java.util.function.Consumer;
 
 /** The receiver of the agents' heartbeats. Thread-safe; no call blocks. */

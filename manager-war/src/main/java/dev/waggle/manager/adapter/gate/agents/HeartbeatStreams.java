@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
 import dev.waggle.manager.adapter.gate.access.ConnectionLimit;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
@@ -12,6 +10,8 @@ import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.node.HeartbeatCodec;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.SessionId;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;

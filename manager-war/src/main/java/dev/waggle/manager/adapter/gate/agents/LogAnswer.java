@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
@@ -12,6 +11,7 @@ import dev.waggle.manager.core.agents.logs.LogMerge;
 import dev.waggle.manager.core.agents.logs.LogOrder;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.protocol.Headers;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.gate.agents;
 
-import dev.waggle.dispatch.exec.ContainerOperation;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.BackHandler;
 import dev.waggle.manager.adapter.gate.upstream.Target;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.exec.ContainerOperation;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.util.concurrent.Future;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.gate.handler;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.json.FilterJson;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
@@ -9,6 +8,7 @@ import dev.waggle.manager.adapter.gate.http.EngineDialect;
 import dev.waggle.manager.adapter.gate.http.Refusal;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.codec.http.QueryStringEncoder;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.gate.http;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.model.api.ApiVersion;
 import dev.waggle.model.api.EngineVersion;
+import dev.waggle.protocol.Headers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.gate.listener;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.ClientGuard;
 import dev.waggle.manager.adapter.gate.access.PersonGuard;
@@ -8,6 +7,7 @@ import dev.waggle.manager.adapter.gate.access.SharedPool;
 import dev.waggle.manager.adapter.gate.http.KeepAlive;
 import dev.waggle.manager.adapter.gate.proxy.FrontHandler;
 import dev.waggle.manager.adapter.gate.proxy.GateContext;
+import dev.waggle.protocol.Headers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

@@ -2,8 +2,6 @@ package dev.waggle.manager.adapter.gate.network;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.waggle.dispatch.network.Attach;
-import dev.waggle.dispatch.network.Attach.Step;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.JsonTree;
@@ -15,6 +13,8 @@ import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.OverlayPools;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Attached;
+import dev.waggle.protocol.network.Attach;
+import dev.waggle.protocol.network.Attach.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

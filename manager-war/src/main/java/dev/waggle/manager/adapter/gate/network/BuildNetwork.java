@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import dev.waggle.dispatch.network.Attach.Step;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
+import dev.waggle.protocol.network.Attach.Step;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 

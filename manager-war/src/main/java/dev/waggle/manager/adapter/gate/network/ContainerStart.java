@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.network;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.waggle.dispatch.network.Attach.Step;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
@@ -13,6 +12,7 @@ import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.net.StandInNames;
 import dev.waggle.node.AgentSocket;
 import dev.waggle.node.AgentSocket.Starting;
+import dev.waggle.protocol.network.Attach.Step;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.LinkedHashMap;
 import java.util.List;

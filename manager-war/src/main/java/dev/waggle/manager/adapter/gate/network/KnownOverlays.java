@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.manager.adapter.gate.upstream.Upstreams;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.net.OverlayLabels;
@@ -9,6 +8,7 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.ConfigFrom;
 import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.node.AgentSocket;
+import dev.waggle.protocol.network.NetworkRow;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

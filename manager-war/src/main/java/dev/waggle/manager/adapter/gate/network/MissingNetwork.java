@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpResponse;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.network;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.waggle.dispatch.network.Attach.Step;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.Handler;
@@ -11,6 +10,7 @@ import dev.waggle.manager.adapter.gate.http.JsonTree;
 import dev.waggle.manager.adapter.gate.network.Attachment.Place;
 import dev.waggle.node.dns.ContainerDns;
 import dev.waggle.node.dns.StandaloneDns;
+import dev.waggle.protocol.network.Attach.Step;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.gate.network;
 
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.model.net.Ipv4;
 import dev.waggle.model.net.OverlayLabels;
 import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.object.Network;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.gate.proxy;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.protocol.Headers;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.gate.proxy;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
 import dev.waggle.manager.adapter.gate.http.ServerSyntax;
 import dev.waggle.model.object.ConsoleRole;
+import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;

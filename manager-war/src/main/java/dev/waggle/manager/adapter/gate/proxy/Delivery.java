@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.gate.proxy;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
@@ -13,6 +12,7 @@ import dev.waggle.manager.adapter.gate.upstream.OutgoingHead;
 import dev.waggle.manager.adapter.gate.upstream.Target;
 import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.protocol.Headers;
 import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;

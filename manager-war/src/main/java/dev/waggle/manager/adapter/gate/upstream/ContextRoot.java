@@ -1,7 +1,7 @@
 package dev.waggle.manager.adapter.gate.upstream;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.protocol.Headers;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;

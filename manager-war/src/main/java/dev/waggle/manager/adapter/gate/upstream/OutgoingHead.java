@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.gate.upstream;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.access.GateHeaders;
 import dev.waggle.manager.adapter.gate.access.GateSecret;
 import dev.waggle.manager.adapter.gate.http.ServerSyntax;
 import dev.waggle.manager.core.state.decision.ForwardedRequest;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;

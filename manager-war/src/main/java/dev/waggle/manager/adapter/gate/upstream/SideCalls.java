@@ -2,12 +2,12 @@ package dev.waggle.manager.adapter.gate.upstream;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.access.Caller;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
 import dev.waggle.manager.core.state.decision.Undecided;
 import dev.waggle.node.AgentSocket;
+import dev.waggle.protocol.Headers;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.adapter.rest.backup;
 
-import dev.waggle.dispatch.Followed;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RequestBody;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.membership.backup.BackupCommands;
@@ -12,6 +10,8 @@ import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
+import dev.waggle.protocol.Followed;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;

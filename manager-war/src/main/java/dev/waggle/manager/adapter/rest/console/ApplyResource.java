@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Requests;
 import dev.waggle.manager.core.membership.cluster.HostEngine;
 import dev.waggle.manager.core.membership.cluster.ManagerView;
 import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;

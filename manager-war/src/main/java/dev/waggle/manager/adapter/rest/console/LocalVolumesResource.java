@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
 import dev.waggle.manager.core.reading.volumes.VolumeSurvey;
@@ -9,6 +8,7 @@ import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.node.WorkLimiter;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

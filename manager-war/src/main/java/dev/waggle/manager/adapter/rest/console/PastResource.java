@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.reading.history.HistoryReach;
 import dev.waggle.manager.core.reading.history.HistoryReader;
 import dev.waggle.manager.core.state.decision.Proposals;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

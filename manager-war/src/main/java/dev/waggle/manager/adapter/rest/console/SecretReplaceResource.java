@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.WaggleWrites;
 import dev.waggle.manager.core.commands.payload.Replaced;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.id.SecretId;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;

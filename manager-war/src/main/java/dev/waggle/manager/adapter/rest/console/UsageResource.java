@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.rest.console;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.reading.console.ViewSource;
 import dev.waggle.manager.core.reading.usage.UsageQuery;
 import dev.waggle.manager.core.reading.usage.UsageView;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.usage.UsageAnswer;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -10,11 +10,11 @@ import static dev.waggle.manager.adapter.rest.openapi.Shapes.TEXTS;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.listOrNull;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.model.api.VolumeCreateRequest;
 import dev.waggle.model.api.VolumeInspect;
 import dev.waggle.model.object.Cluster;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.Paths;
 import java.util.Map;
 
 /** The engine's operations to which Waggle adds something. */

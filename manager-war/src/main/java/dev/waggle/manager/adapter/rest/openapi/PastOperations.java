@@ -2,9 +2,9 @@ package dev.waggle.manager.adapter.rest.openapi;
 
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.reading.history.HistoryReach;
 import dev.waggle.manager.core.reading.history.rewind.PastMoment;
+import dev.waggle.protocol.Paths;
 import java.util.Map;
 
 /** The console's views at an earlier moment. */

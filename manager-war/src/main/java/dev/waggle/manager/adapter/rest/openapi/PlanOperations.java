@@ -1,8 +1,8 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.reading.forecast.Plan;
 import dev.waggle.manager.core.reading.forecast.WhatIf;
+import dev.waggle.protocol.Paths;
 
 /** The dry-run operations: plan and what-if. */
 final class PlanOperations {

@@ -1,10 +1,10 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.commands.session.SessionSummary;
 import dev.waggle.manager.core.commands.session.SignIn;
 import dev.waggle.model.api.LinkGrant;
 import dev.waggle.model.api.LinkRequest;
+import dev.waggle.protocol.Paths;
 
 /** The operations by which people get into the console. */
 final class SessionOperations {

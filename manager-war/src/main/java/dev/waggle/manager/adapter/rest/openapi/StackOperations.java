@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.stack.ServiceComposeResource;
 import dev.waggle.manager.adapter.rest.stack.StacksResource;
 import dev.waggle.model.stack.DeployRequest;
@@ -10,6 +9,7 @@ import dev.waggle.model.stack.RollbackRequest;
 import dev.waggle.model.stack.StackDefaults;
 import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackStatus;
+import dev.waggle.protocol.Paths;
 
 /** Stacks from Compose files. */
 final class StackOperations {

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest.openapi;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.reading.console.NetworkView;
 import dev.waggle.manager.core.reading.console.ServiceReport;
 import dev.waggle.manager.core.reading.console.ServiceView;
@@ -9,6 +8,7 @@ import dev.waggle.manager.core.reading.console.ViewQuery;
 import dev.waggle.manager.core.reading.policy.RebalanceReport;
 import dev.waggle.model.api.VolumeListing;
 import dev.waggle.model.usage.UsageAnswer;
+import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

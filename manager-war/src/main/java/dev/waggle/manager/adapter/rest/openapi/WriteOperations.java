@@ -8,10 +8,10 @@ import static dev.waggle.manager.adapter.rest.openapi.Shapes.TEXT;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.listOrNull;
 import static dev.waggle.manager.adapter.rest.openapi.Shapes.object;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.console.ReplaceAnswer;
 import dev.waggle.manager.adapter.rest.console.Updated;
 import dev.waggle.manager.adapter.rest.write.Requests;
+import dev.waggle.protocol.Paths;
 import java.util.Map;
 
 /** The writes that Docker does not have. */

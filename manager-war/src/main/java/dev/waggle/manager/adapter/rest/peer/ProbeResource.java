@@ -1,11 +1,11 @@
 package dev.waggle.manager.adapter.rest.peer;
 
-import dev.waggle.dispatch.Paths;
-import dev.waggle.dispatch.ProbeAnswer;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.membership.cluster.MachineProbe;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.ProbeAnswer;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.adapter.rest.peer;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.agents.dispatch.ShownAnswer;
 import dev.waggle.manager.core.membership.cluster.ManagerView;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

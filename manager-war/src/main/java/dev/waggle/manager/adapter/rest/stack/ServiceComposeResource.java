@@ -1,12 +1,12 @@
 package dev.waggle.manager.adapter.rest.stack;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.object.Service;
 import dev.waggle.node.WorkLimiter;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest.stack;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.RestResource;
 import dev.waggle.manager.adapter.rest.write.Fields;
 import dev.waggle.manager.core.commands.stack.KeptInputs;
@@ -25,6 +24,7 @@ import dev.waggle.model.stack.StackDeployed;
 import dev.waggle.model.stack.StackPlan;
 import dev.waggle.model.stack.StackStatus;
 import dev.waggle.node.WorkLimiter;
+import dev.waggle.protocol.Paths;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;

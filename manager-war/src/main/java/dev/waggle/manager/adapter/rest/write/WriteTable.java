@@ -1,6 +1,5 @@
 package dev.waggle.manager.adapter.rest.write;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.rest.write.ServiceWrite.Pinning;
 import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.payload.Replaced;
@@ -11,6 +10,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.ServiceId;
+import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

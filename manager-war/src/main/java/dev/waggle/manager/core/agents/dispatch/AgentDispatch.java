@@ -1,13 +1,13 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SessionId;
-import dev.waggle.dispatch.lean.TableBase;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.lean.TableBase;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.ManagerMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,12 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.AssignmentChange;
-import dev.waggle.dispatch.AssignmentSet;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
@@ -26,6 +19,13 @@ import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.AssignmentChange;
+import dev.waggle.protocol.AssignmentSet;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.data.DataGuard;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

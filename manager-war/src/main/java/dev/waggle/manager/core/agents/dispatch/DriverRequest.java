@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.id.NodeId;
@@ -14,6 +13,7 @@ import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.network.ResolutionMode;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.SecretValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.manager.core.agents.nettable.Impairments;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -9,6 +8,7 @@ import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.NodeFaults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.ImageQuestion;
-import dev.waggle.dispatch.ManagerMessage;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Table;
 import dev.waggle.manager.core.state.decision.Command;
@@ -17,6 +15,8 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.node.RemovedImages;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.validation.ImageReference;
+import dev.waggle.protocol.ImageQuestion;
+import dev.waggle.protocol.ManagerMessage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AgentMessage;
-import dev.waggle.dispatch.Farewell;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.AgentMessage;
+import dev.waggle.protocol.Farewell;
 import java.util.Optional;
 import java.util.OptionalLong;
 

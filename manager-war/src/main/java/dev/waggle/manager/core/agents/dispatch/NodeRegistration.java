@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AgentMessage.Hello;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -12,6 +11,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.NodeStatus;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AgentMessage.Hello;
 import java.util.Optional;
 import java.util.OptionalLong;
 

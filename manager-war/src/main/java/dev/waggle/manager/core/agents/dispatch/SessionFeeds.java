@@ -1,12 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.ImageQuestion;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.SessionId;
-import dev.waggle.dispatch.lean.TableBase;
-import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.manager.core.agents.dispatch.AgentDispatch.Stream;
 import dev.waggle.manager.core.agents.nettable.Pace;
 import dev.waggle.manager.core.agents.nettable.TableFeeds;
@@ -17,6 +10,13 @@ import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.ImageQuestion;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.network.NetworkReport;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.Brief;
-import dev.waggle.dispatch.SessionId;
-import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.network.NetworkReport;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.Brief;
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -12,6 +10,8 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.SessionId;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;

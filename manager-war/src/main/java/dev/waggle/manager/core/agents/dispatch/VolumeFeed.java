@@ -1,8 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.manager.core.deciders.csi.VolumeOrders;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
@@ -12,6 +9,9 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.spec.Payload;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.volume.VolumeOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

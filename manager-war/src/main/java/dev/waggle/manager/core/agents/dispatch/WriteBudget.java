@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AgentMessage.Statuses;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AgentMessage.Statuses;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.agents.logs;
 
-import dev.waggle.dispatch.logs.LogPiece;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.meta.Printable;
+import dev.waggle.protocol.logs.LogPiece;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

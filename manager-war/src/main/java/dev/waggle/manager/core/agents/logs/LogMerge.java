@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.agents.logs;
 
-import dev.waggle.dispatch.logs.LogPiece;
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
@@ -9,6 +7,8 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogSelection;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.agents.logs;
 
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
+import dev.waggle.protocol.logs.LogSelection;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.agents.logs;
 
-import dev.waggle.dispatch.logs.LogPiece;
-import dev.waggle.dispatch.logs.LogQuestion;
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
+import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogQuestion;
+import dev.waggle.protocol.logs.LogSelection;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,9 +1,5 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.Brief;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkForm;
-import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.net.Ipv4;
@@ -11,6 +7,10 @@ import dev.waggle.model.net.Ipv6;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.Subnet;
 import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkForm;
+import dev.waggle.protocol.network.NetworkReport;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -11,6 +10,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.NodeFaults;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.decision.Features;
@@ -13,6 +11,8 @@ import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.MeshPort;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
 import dev.waggle.manager.core.state.Holdings;
@@ -20,6 +18,8 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.model.template.Template;
 import dev.waggle.model.template.TemplateException;
 import dev.waggle.model.template.TemplateScope;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MeshPort;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

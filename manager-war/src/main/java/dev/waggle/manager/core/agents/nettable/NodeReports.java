@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.network.NetworkReport;
 import dev.waggle.manager.core.deciders.network.NetworkUpgrade;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -11,6 +10,7 @@ import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeNetwork;
+import dev.waggle.protocol.network.NetworkReport;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

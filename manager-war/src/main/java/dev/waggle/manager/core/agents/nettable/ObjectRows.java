@@ -1,9 +1,5 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.network.MeshPort;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NodeRow;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Overlay;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
@@ -29,6 +25,10 @@ import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.spec.network.PublishMode;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.protocol.network.MeshPort;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NodeRow;
+import dev.waggle.protocol.network.ServiceRow;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

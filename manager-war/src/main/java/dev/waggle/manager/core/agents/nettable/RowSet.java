@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.network.TableDigest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

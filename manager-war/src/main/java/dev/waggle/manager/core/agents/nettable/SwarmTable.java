@@ -1,13 +1,5 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.lean.TableBase;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.NodeRow;
-import dev.waggle.dispatch.network.ServiceRow;
-import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.manager.core.state.ClusterEvent;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Holding;
@@ -23,6 +15,14 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import dev.waggle.model.object.Task;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
+import dev.waggle.protocol.network.ServiceRow;
+import dev.waggle.protocol.network.TableDigest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

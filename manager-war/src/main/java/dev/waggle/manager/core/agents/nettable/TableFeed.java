@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerMessage.Networks;
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.manager.core.agents.nettable.SwarmTable.Leaving;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerMessage.Networks;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.TableDigest;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

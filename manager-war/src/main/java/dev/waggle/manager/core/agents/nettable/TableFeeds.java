@@ -1,10 +1,5 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerMessage.Networks;
-import dev.waggle.dispatch.lean.TableBase;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.manager.core.agents.nettable.SwarmTable.Leaving;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterState;
@@ -13,6 +8,11 @@ import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerMessage.Networks;
+import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.TableDigest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

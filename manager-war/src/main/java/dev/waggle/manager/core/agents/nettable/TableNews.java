@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerMessage.Networks;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerMessage.Networks;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.TableDigest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.commands.node;
 
-import dev.waggle.dispatch.Brief;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.slot.NodeStanding;
@@ -9,6 +8,7 @@ import dev.waggle.model.net.IpVersion;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeNetwork;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Brief;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

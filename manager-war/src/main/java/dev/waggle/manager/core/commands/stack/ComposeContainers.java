@@ -1,8 +1,5 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.dispatch.data.DataReport;
-import dev.waggle.dispatch.data.DataReport.DataUser;
-import dev.waggle.dispatch.data.DataReport.UsedMount;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Locator;
 import dev.waggle.manager.core.deciders.stack.Stack;
@@ -22,6 +19,9 @@ import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
 import dev.waggle.model.stack.Note;
+import dev.waggle.protocol.data.DataReport;
+import dev.waggle.protocol.data.DataReport.DataUser;
+import dev.waggle.protocol.data.DataReport.UsedMount;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.NodeDisks;
@@ -13,6 +11,8 @@ import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

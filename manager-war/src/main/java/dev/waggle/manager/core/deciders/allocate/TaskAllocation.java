@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.allocate;
 
-import dev.waggle.dispatch.Brief;
 import dev.waggle.manager.core.deciders.restart.Orphaning;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -22,6 +21,7 @@ import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.NetworkAttachmentConfig;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.Brief;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.csi;
 
-import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.object.node.CsiInfo;
@@ -8,6 +7,7 @@ import dev.waggle.model.object.node.PluginDescription;
 import dev.waggle.model.object.volume.VolumeDetails;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.volume.Topology;
+import dev.waggle.protocol.volume.VolumeOrder;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

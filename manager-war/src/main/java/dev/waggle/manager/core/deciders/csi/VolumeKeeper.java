@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.csi;
 
-import dev.waggle.dispatch.volume.VolumeOrder;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -19,6 +18,7 @@ import dev.waggle.model.object.volume.Publication.Phase;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.volume.Sharing;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.volume.VolumeOrder;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

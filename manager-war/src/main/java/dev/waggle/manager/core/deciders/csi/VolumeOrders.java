@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.deciders.csi;
 
-import dev.waggle.dispatch.volume.VolumeOrder;
-import dev.waggle.dispatch.volume.VolumeOrder.Action;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Volume;
@@ -9,6 +7,8 @@ import dev.waggle.model.object.volume.Publication;
 import dev.waggle.model.object.volume.Publication.Holder;
 import dev.waggle.model.object.volume.VolumeDetails;
 import dev.waggle.model.spec.Driver;
+import dev.waggle.protocol.volume.VolumeOrder;
+import dev.waggle.protocol.volume.VolumeOrder.Action;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

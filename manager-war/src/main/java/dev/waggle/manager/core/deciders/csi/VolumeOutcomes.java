@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.deciders.csi;
 
-import dev.waggle.dispatch.volume.VolumeOrder.Action;
-import dev.waggle.dispatch.volume.VolumeOutcome;
 import dev.waggle.manager.core.deciders.csi.VolumeOrders.Work;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -14,6 +12,8 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Volume;
 import dev.waggle.model.object.volume.Publication;
 import dev.waggle.model.object.volume.Publication.Phase;
+import dev.waggle.protocol.volume.VolumeOrder.Action;
+import dev.waggle.protocol.volume.VolumeOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

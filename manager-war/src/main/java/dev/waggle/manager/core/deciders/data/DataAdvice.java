@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataClaims;
 import dev.waggle.manager.core.state.slot.DesiredState;
@@ -16,6 +15,7 @@ import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.VolumeRules;
 import dev.waggle.model.spec.service.UpdateOrder;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.data.DataGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.data.DataReport;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

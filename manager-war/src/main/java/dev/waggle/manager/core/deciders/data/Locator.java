@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.dispatch.Brief;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DataGroup;
 import dev.waggle.manager.core.state.slot.NodePins;
@@ -11,6 +10,7 @@ import dev.waggle.model.meta.Words;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.Brief;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

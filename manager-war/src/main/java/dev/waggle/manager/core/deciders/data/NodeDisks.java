@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.dispatch.data.DataQuery;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.data.DataQuery;
 import java.util.Collection;
 
 /** Queries nodes for their local data. A call blocks for a few seconds at most. */

@@ -1,13 +1,13 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.dispatch.data.DataReport;
-import dev.waggle.dispatch.data.DataReport.Content;
-import dev.waggle.dispatch.data.DataReport.HostPath;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.data.DataReport;
+import dev.waggle.protocol.data.DataReport.Content;
+import dev.waggle.protocol.data.DataReport.HostPath;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

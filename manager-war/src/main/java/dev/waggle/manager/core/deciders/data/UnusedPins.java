@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.slot.DataClaims;
@@ -13,6 +11,8 @@ import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

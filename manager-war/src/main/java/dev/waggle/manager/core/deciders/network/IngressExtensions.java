@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.deciders.network;
 
-import dev.waggle.dispatch.Brief;
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Overlay;
@@ -19,6 +17,8 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.network.IpamConfig;
 import dev.waggle.model.spec.network.IpamOptions;
 import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

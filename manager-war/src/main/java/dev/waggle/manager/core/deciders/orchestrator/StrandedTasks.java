@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.orchestrator;
 
-import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.schedule.NodeChecks;
 import dev.waggle.manager.core.state.ClusterState;
@@ -18,6 +17,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.Impairment;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.NodeFaults;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.deciders.text;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.state.ClusterState;
@@ -15,6 +14,7 @@ import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.Credentials;
 import dev.waggle.model.task.PayloadErrors;
+import dev.waggle.protocol.SecretValue;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.dispatch.Followed;
 import dev.waggle.manager.core.state.decision.Proposals;
 import dev.waggle.model.api.BackupPart;
 import dev.waggle.model.api.BackupRequest;
 import dev.waggle.model.api.RejoinRequest;
 import dev.waggle.model.api.RestoreReport;
 import dev.waggle.model.api.RestoreRequest;
+import dev.waggle.protocol.Followed;
 import java.util.function.Consumer;
 
 /**

@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.dispatch.Brief;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.Brief;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

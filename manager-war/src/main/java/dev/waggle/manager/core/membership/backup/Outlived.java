@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.dispatch.Followed;
+import dev.waggle.protocol.Followed;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.dispatch.RefusedRestores;
 import dev.waggle.manager.core.agents.dispatch.ShownStatus;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.RefusedRestores;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;

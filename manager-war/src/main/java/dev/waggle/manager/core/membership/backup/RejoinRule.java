@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.dispatch.RefusedRestores;
-import dev.waggle.dispatch.RefusedRestores.Refusal;
-import dev.waggle.dispatch.RefusedRestores.WayBack;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.protocol.RefusedRestores;
+import dev.waggle.protocol.RefusedRestores.Refusal;
+import dev.waggle.protocol.RefusedRestores.WayBack;
+import dev.waggle.protocol.RestoredManager;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.LongPredicate;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.deciders.policy.CronRuns;
 import dev.waggle.manager.core.membership.cluster.Admitted;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
@@ -17,6 +16,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.RaftSeat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

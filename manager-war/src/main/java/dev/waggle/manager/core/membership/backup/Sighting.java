@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerLife;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;

@@ -1,14 +1,14 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.dispatch.AddressChange;
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.JoinRequest;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.dispatch.RenewGrant;
-import dev.waggle.dispatch.RenewRequest;
-import dev.waggle.dispatch.RootAnswer;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.AddressChange;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.JoinRequest;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RenewGrant;
+import dev.waggle.protocol.RenewRequest;
+import dev.waggle.protocol.RootAnswer;
 import java.util.Optional;
 
 /**

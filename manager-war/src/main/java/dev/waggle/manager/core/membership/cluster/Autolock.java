@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.dispatch.LockSetting;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -14,6 +13,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Cluster.UnlockHandover;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.cluster.EncryptionConfig;
+import dev.waggle.protocol.LockSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

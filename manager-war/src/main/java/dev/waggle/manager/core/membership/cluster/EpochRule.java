@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerLife;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerLife;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerLife;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.dispatch.JoinRequest;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -14,6 +13,7 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RemoteClient;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.JoinRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RenewGrant;
 import java.util.Optional;
 
 /** What a node becomes by its next certificate. */

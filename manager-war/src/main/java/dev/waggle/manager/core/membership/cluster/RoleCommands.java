@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -12,6 +11,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.node.NodeStatus;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.RaftSeat;
 import java.util.Optional;
 import java.util.OptionalLong;
 

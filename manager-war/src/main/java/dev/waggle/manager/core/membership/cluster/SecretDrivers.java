@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.membership.cluster;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.manager.core.state.decision.RejectedException;
+import dev.waggle.protocol.SecretValue;
 import java.util.List;
 import java.util.Map;
 

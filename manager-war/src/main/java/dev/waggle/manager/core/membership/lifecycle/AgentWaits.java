@@ -2,13 +2,13 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentHoldsAnything;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.NodeIdentity;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;

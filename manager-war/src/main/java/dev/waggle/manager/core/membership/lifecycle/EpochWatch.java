@@ -2,10 +2,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.backup.CallList;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.cluster.EpochRule.Told;
@@ -17,6 +13,10 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.StopLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LockedManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.NodeIdentity;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.lifecycle.LocalStatus.Notice;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.CheckDisk;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.NodeIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

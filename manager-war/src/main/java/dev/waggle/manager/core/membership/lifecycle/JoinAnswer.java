@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity.Listeners;
 
 /** The result of one attempt to join, unless it is refused. */
 public sealed interface JoinAnswer {

@@ -2,8 +2,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
@@ -11,6 +9,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RaftSeat;
 import java.time.Duration;
 import java.util.stream.Stream;
 

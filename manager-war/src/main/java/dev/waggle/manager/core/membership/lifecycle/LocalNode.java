@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Failed;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
+import dev.waggle.protocol.NodeIdentity;
 import java.time.Duration;
 
 /** What all flows read: the facts, the status, and the little that outlasts a state. */

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity;
 import java.util.Optional;
 
 /**

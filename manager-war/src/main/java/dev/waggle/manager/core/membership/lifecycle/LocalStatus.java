@@ -1,9 +1,5 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm.RemoteManager;
@@ -14,6 +10,10 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Starting;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Switching;
 import dev.waggle.model.net.HostAndPort;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;

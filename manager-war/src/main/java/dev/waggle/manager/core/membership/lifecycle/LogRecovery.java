@@ -2,9 +2,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
@@ -13,6 +10,9 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
 import dev.waggle.manager.core.membership.raft.RaftStartException;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RaftSeat;
 import java.util.List;
 
 /**

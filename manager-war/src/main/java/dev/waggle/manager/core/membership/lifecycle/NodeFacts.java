@@ -1,8 +1,8 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.NodeIdentity;
 import java.time.Instant;
 import java.util.Optional;
 

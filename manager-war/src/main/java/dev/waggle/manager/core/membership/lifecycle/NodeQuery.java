@@ -1,17 +1,17 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
-import dev.waggle.dispatch.RaftSeat;
-import dev.waggle.dispatch.RenewGrant;
 import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Listeners;
+import dev.waggle.protocol.RaftSeat;
+import dev.waggle.protocol.RenewGrant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

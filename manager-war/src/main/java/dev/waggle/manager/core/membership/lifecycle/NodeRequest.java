@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.OpenKeys;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Listeners;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

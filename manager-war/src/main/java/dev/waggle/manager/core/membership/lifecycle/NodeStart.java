@@ -2,9 +2,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Failed;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Locked;
@@ -22,6 +19,9 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ConfiguredJoin;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;

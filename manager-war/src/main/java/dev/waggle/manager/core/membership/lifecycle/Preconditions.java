@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.cluster.LeaveRule;
 import dev.waggle.manager.core.membership.cluster.LeaveRule.Standing;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
@@ -9,6 +8,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.NodeIdentity;
 import java.util.List;
 import java.util.Optional;
 

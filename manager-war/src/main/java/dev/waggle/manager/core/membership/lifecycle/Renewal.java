@@ -2,10 +2,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.membership.cluster.RoleChange;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Recovering;
@@ -19,6 +15,10 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentRole;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.HeldCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Issued;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,10 +2,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.cluster.RoleChange;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
@@ -16,6 +12,10 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SigningRequest;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.RoleHint;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RaftSeat;
 import java.util.Optional;
 import java.util.stream.Stream;
 

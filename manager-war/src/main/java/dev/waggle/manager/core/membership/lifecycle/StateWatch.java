@@ -2,14 +2,14 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
 import dev.waggle.manager.core.membership.cluster.FormerManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.ConnectManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.RaftSeat;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,9 +2,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Founding;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
@@ -12,6 +9,9 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.WriteLog;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import java.util.List;
 
 /**

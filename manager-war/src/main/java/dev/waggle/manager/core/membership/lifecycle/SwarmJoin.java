@@ -2,17 +2,17 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.JoinGrant;
-import dev.waggle.dispatch.LockSetting;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Place;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Joining;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.GreetAsJoining;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.SaveJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
+import dev.waggle.protocol.JoinGrant;
+import dev.waggle.protocol.LockSetting;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Place;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,13 +2,13 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static dev.waggle.manager.core.membership.lifecycle.Flow.flow;
 
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Inactive;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Leaving;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Wipe;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.LeaveSeat;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 

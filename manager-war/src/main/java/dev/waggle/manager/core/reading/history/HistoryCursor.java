@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.reading.history;
 
-import dev.waggle.dispatch.Epoch;
+import dev.waggle.protocol.Epoch;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.history;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Epoch;
 
 /**
  * The key of a history row. It is the same on all managers, and follows log order.

@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.reading.history;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Epoch;
 
 /**
  * Identifies the log that an index refers to. A forced new cluster starts a new epoch, in which the

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.reading.volumes;
 
-import dev.waggle.dispatch.data.DataReport.DataUser;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.api.VolumeListing.Presence;
 import dev.waggle.model.id.Ids;
@@ -8,6 +7,7 @@ import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
+import dev.waggle.protocol.data.DataReport.DataUser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package dev.waggle.manager.core.reading.volumes;
 
-import dev.waggle.dispatch.data.DataReport;
-import dev.waggle.dispatch.data.DataReport.Content;
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.Sightings;
@@ -16,6 +14,8 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.data.DataReport;
+import dev.waggle.protocol.data.DataReport.Content;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,12 +1,5 @@
 package dev.waggle.manager.core.reading.volumes;
 
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
-import dev.waggle.dispatch.data.DataReport.Content;
-import dev.waggle.dispatch.data.DataReport.DataUser;
-import dev.waggle.dispatch.data.DataReport.HostPath;
-import dev.waggle.dispatch.data.DataReport.UsedMount;
-import dev.waggle.dispatch.data.DataReport.VolumeCopy;
 import dev.waggle.manager.core.deciders.data.DataSearch;
 import dev.waggle.manager.core.deciders.data.Inventory;
 import dev.waggle.manager.core.deciders.data.Sightings;
@@ -23,6 +16,13 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
+import dev.waggle.protocol.data.DataReport.Content;
+import dev.waggle.protocol.data.DataReport.DataUser;
+import dev.waggle.protocol.data.DataReport.HostPath;
+import dev.waggle.protocol.data.DataReport.UsedMount;
+import dev.waggle.protocol.data.DataReport.VolumeCopy;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

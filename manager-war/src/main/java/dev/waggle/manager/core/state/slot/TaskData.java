@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.state.slot;
 
-import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
@@ -11,6 +10,7 @@ import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.data.DataGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

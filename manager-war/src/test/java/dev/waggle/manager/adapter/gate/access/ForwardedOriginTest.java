@@ -3,11 +3,11 @@ package dev.waggle.manager.adapter.gate.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.TestCa;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Optional;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.waggle.dispatch.Paths;
-import dev.waggle.dispatch.exec.ContainerOperation;
 import dev.waggle.json.ApiSchemas;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.rest.EngineApiApplication;
 import dev.waggle.manager.adapter.rest.OpenApiResource;
+import dev.waggle.protocol.Paths;
+import dev.waggle.protocol.exec.ContainerOperation;
 import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.HttpMethod;
 import jakarta.ws.rs.PathParam;

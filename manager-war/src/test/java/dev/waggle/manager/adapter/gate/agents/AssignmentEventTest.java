@@ -2,12 +2,12 @@ package dev.waggle.manager.adapter.gate.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Fence;
-import dev.waggle.dispatch.ManagerMessage.Networks;
-import dev.waggle.dispatch.lean.TableBase;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.Packing;
+import dev.waggle.protocol.Fence;
+import dev.waggle.protocol.ManagerMessage.Networks;
+import dev.waggle.protocol.lean.TableBase;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;

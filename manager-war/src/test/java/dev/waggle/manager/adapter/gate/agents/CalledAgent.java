@@ -3,9 +3,9 @@ package dev.waggle.manager.adapter.gate.agents;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.exec.ExecFrame;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.Wire;
+import dev.waggle.protocol.exec.ExecFrame;
 import java.io.IOException;
 
 /** A played agent's end of a call about a container. */

@@ -3,13 +3,13 @@ package dev.waggle.manager.adapter.gate.engine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Headers;
 import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.FakeEngine;
 import dev.waggle.manager.adapter.gate.FakeServer;
 import dev.waggle.manager.adapter.gate.TestNode;
 import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.model.api.ApiVersion;
+import dev.waggle.protocol.Headers;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.nio.file.Files;

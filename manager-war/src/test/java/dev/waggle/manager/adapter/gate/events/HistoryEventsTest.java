@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.Eventually;
 import dev.waggle.manager.adapter.gate.TestNode;
@@ -12,6 +11,7 @@ import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.manager.core.reading.history.HistoryRow;
 import dev.waggle.manager.core.reading.history.HistoryTail;
 import dev.waggle.model.id.ClusterId;
+import dev.waggle.protocol.Epoch;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

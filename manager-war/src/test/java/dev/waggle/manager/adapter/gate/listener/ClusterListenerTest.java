@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.gate.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.Answer;
 import dev.waggle.manager.adapter.gate.Eventually;
 import dev.waggle.manager.adapter.gate.TestCa;
@@ -12,6 +11,7 @@ import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.manager.adapter.gate.access.Certificates;
 import dev.waggle.manager.adapter.gate.access.Certificates.Listing;
 import dev.waggle.manager.adapter.gate.http.GateLimits;
+import dev.waggle.protocol.Paths;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,12 +2,12 @@ package dev.waggle.manager.adapter.gate.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.manager.adapter.gate.access.Route;
 import dev.waggle.manager.adapter.gate.engine.ClusterVolumes;
 import dev.waggle.manager.adapter.gate.handler.ApiRequest;
 import dev.waggle.manager.adapter.gate.handler.NextHop;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
+import dev.waggle.protocol.Paths;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

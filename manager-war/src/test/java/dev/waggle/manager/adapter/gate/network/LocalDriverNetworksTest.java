@@ -2,7 +2,6 @@ package dev.waggle.manager.adapter.gate.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.adapter.gate.TestHandlers;
 import dev.waggle.manager.adapter.gate.http.DockerAnswer;
@@ -12,6 +11,7 @@ import dev.waggle.model.net.StandInNames;
 import dev.waggle.model.object.Network;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.node.AgentSocket;
+import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Map;

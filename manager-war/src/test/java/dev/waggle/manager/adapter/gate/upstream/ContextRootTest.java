@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.gate.upstream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Headers;
+import dev.waggle.protocol.Headers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;

@@ -5,7 +5,6 @@ import static dev.waggle.testing.NetworkFixtures.on;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
@@ -16,6 +15,7 @@ import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.meta.Feature;
 import dev.waggle.model.net.Ipv6Pool;
 import dev.waggle.model.object.Node;
+import dev.waggle.protocol.network.NetworkRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

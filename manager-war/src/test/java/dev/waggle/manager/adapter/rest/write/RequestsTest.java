@@ -3,7 +3,6 @@ package dev.waggle.manager.adapter.rest.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.waggle.dispatch.Paths;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.CommandRunner;
@@ -19,6 +18,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.network.NetworkSpec;
+import dev.waggle.protocol.Paths;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;

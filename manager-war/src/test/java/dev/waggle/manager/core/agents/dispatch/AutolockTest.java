@@ -4,8 +4,6 @@ import static dev.waggle.manager.core.agents.dispatch.World.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.JoinRequest;
-import dev.waggle.dispatch.LockSetting;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.membership.cluster.Autolock;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
@@ -20,6 +18,8 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.cluster.ClusterSpec;
 import dev.waggle.model.spec.cluster.EncryptionConfig;
+import dev.waggle.protocol.JoinRequest;
+import dev.waggle.protocol.LockSetting;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,13 @@ package dev.waggle.manager.core.agents.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.cluster.DispatcherConfig;
+import dev.waggle.protocol.SessionId;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,6 @@ package dev.waggle.manager.core.agents.dispatch;
 import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ImageQuestion;
 import dev.waggle.manager.core.membership.cluster.SettingsChange;
 import dev.waggle.manager.core.reading.history.HistoryLine;
 import dev.waggle.manager.core.reading.history.HistoryRows;
@@ -21,6 +19,8 @@ import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.validation.ImageReference;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ImageQuestion;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -3,11 +3,11 @@ package dev.waggle.manager.core.agents.dispatch;
 import static dev.waggle.manager.core.agents.dispatch.World.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
 import dev.waggle.manager.core.agents.nettable.Pace;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.SessionId;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

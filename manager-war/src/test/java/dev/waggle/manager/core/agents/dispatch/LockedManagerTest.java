@@ -3,10 +3,10 @@ package dev.waggle.manager.core.agents.dispatch;
 import static dev.waggle.manager.core.agents.dispatch.World.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.Farewell;
-import dev.waggle.dispatch.SessionId;
 import dev.waggle.model.object.node.NodeState;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.Farewell;
+import dev.waggle.protocol.SessionId;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

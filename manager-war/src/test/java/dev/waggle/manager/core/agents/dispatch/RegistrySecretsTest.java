@@ -8,8 +8,6 @@ import static dev.waggle.manager.core.Clusters.task;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.AssignedTask;
-import dev.waggle.dispatch.AssignmentChange;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.commands.payload.Payloads;
@@ -27,6 +25,8 @@ import dev.waggle.model.policy.Label;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.AssignedTask;
+import dev.waggle.protocol.AssignmentChange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

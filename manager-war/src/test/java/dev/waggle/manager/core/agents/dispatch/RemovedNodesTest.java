@@ -3,8 +3,8 @@ package dev.waggle.manager.core.agents.dispatch;
 import static dev.waggle.manager.core.agents.dispatch.World.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeFaults;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.NodeFaults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,12 +1,5 @@
 package dev.waggle.manager.core.agents.dispatch;
 
-import dev.waggle.dispatch.AgentMessage.Heartbeat;
-import dev.waggle.dispatch.AgentMessage.Hello;
-import dev.waggle.dispatch.AgentMessage.Statuses;
-import dev.waggle.dispatch.ManagerMessage;
-import dev.waggle.dispatch.ManagerMessage.SessionStarted;
-import dev.waggle.dispatch.SessionId;
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.manager.core.agents.dispatch.Dispatcher.Heard;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.NewCluster;
@@ -37,6 +30,13 @@ import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.AgentMessage.Heartbeat;
+import dev.waggle.protocol.AgentMessage.Hello;
+import dev.waggle.protocol.AgentMessage.Statuses;
+import dev.waggle.protocol.ManagerMessage;
+import dev.waggle.protocol.ManagerMessage.SessionStarted;
+import dev.waggle.protocol.SessionId;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

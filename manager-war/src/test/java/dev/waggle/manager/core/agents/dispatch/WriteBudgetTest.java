@@ -5,13 +5,13 @@ import static dev.waggle.manager.core.Clusters.nodeId;
 import static dev.waggle.testing.NetworkFixtures.on;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.agents.dispatch.WriteBudget.Cost;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.agents.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.logs.LogPiece;
-import dev.waggle.dispatch.logs.LogSelection;
 import dev.waggle.manager.core.Clusters;
+import dev.waggle.protocol.logs.LogPiece;
+import dev.waggle.protocol.logs.LogSelection;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -4,14 +4,14 @@ import static dev.waggle.testing.NetworkFixtures.on;
 import static dev.waggle.testing.NetworkFixtures.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeFaults;
-import dev.waggle.dispatch.network.NodeRow;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.model.id.NetworkId;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.object.node.NodeStatus;
 import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.protocol.NodeFaults;
+import dev.waggle.protocol.network.NodeRow;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package dev.waggle.manager.core.agents.nettable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.TableDigest;
 import dev.waggle.model.id.NetworkId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.TableDigest;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.core.agents.nettable;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkTable;
 import java.util.Set;
 
 /** Tables made from a state alone, to compare with what a node has gathered change by change. */

@@ -6,7 +6,6 @@ import static dev.waggle.manager.core.Clusters.service;
 import static dev.waggle.manager.core.Clusters.task;
 import static dev.waggle.manager.core.Clusters.taskId;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.ServiceFixture;
@@ -17,6 +16,7 @@ import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.container.ContainerSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.SecretValue;
 import java.util.Optional;
 import java.util.stream.Stream;
 

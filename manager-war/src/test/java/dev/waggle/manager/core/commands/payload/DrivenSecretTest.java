@@ -10,7 +10,6 @@ import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.CommandRunner;
@@ -25,6 +24,7 @@ import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.SecretValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

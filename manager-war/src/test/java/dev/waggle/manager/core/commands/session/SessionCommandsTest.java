@@ -6,7 +6,6 @@ import static dev.waggle.manager.core.commands.session.Swarms.ofFormat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.TestContext;
 import dev.waggle.manager.core.deciders.reap.SessionExpiry;
@@ -24,6 +23,7 @@ import dev.waggle.model.id.ConsoleSessionId;
 import dev.waggle.model.object.ConsoleRole;
 import dev.waggle.model.object.ConsoleSession;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.Epoch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.commands.stack;
 
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.deciders.data.Disks;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.stack.StackPlan;
+import dev.waggle.protocol.data.DataReport;
 import java.util.List;
 import java.util.Optional;
 

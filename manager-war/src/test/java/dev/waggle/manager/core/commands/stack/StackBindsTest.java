@@ -2,10 +2,10 @@ package dev.waggle.manager.core.commands.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
+import dev.waggle.protocol.data.DataReport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,6 @@ import static dev.waggle.manager.core.commands.stack.Shop.lines;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
@@ -21,6 +20,7 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.stack.Dialect;
+import dev.waggle.protocol.Epoch;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,6 @@ package dev.waggle.manager.core.commands.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.data.DataGuard;
 import dev.waggle.manager.adapter.rest.stack.StackFiles;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.deciders.data.Disks;
@@ -19,6 +18,7 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.stack.Dialect;
 import dev.waggle.model.stack.Note;
 import dev.waggle.model.stack.StackPlan;
+import dev.waggle.protocol.data.DataGuard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,8 +3,6 @@ package dev.waggle.manager.core.commands.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.volume.VolumeOrder;
-import dev.waggle.dispatch.volume.VolumeOutcome;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.commands.node.NodeCommands;
@@ -41,6 +39,8 @@ import dev.waggle.model.spec.service.ServiceMode;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.volume.VolumeSpec;
+import dev.waggle.protocol.volume.VolumeOrder;
+import dev.waggle.protocol.volume.VolumeOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -7,8 +7,6 @@ import static dev.waggle.testing.NetworkFixtures.publishing;
 import static dev.waggle.testing.NetworkFixtures.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.NetworkTable;
-import dev.waggle.dispatch.network.ServiceRow;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.TestContext;
@@ -27,6 +25,8 @@ import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.ServiceRow;
 import dev.waggle.testing.NetworkInvariants;
 import java.util.ArrayList;
 import java.util.List;

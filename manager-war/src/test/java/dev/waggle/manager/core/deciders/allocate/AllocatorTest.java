@@ -7,7 +7,6 @@ import static dev.waggle.testing.NetworkFixtures.publishing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.dispatch.network.MemberRow;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.commands.service.ServiceUpdate;
@@ -19,6 +18,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.network.EndpointSpec;
 import dev.waggle.model.spec.network.PortConfig;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.network.MemberRow;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Optional;

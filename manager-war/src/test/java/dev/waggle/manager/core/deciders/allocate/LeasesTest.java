@@ -7,8 +7,6 @@ import static dev.waggle.testing.NetworkFixtures.overlay;
 import static dev.waggle.testing.NetworkFixtures.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.MemberRow;
-import dev.waggle.dispatch.network.NetworkRow;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.node.NodeCommands;
@@ -19,6 +17,8 @@ import dev.waggle.model.net.LeaseClaims;
 import dev.waggle.model.net.LeaseClaims.Request;
 import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

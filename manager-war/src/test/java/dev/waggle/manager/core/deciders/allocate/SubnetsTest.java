@@ -9,8 +9,6 @@ import static dev.waggle.testing.NetworkFixtures.report;
 import static dev.waggle.testing.NetworkFixtures.withOptions;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.network.NetworkRow;
-import dev.waggle.dispatch.network.NetworkTable;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.NetworkedSwarm;
@@ -26,6 +24,8 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.Driver;
 import dev.waggle.model.spec.Role;
 import dev.waggle.model.spec.network.IpamConfig;
+import dev.waggle.protocol.network.NetworkRow;
+import dev.waggle.protocol.network.NetworkTable;
 import dev.waggle.testing.NetworkFixtures;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,5 @@
 package dev.waggle.manager.core.deciders.data;
 
-import dev.waggle.dispatch.data.DataQuery;
-import dev.waggle.dispatch.data.DataReport;
-import dev.waggle.dispatch.data.DataReport.Content;
-import dev.waggle.dispatch.data.DataReport.DataUser;
-import dev.waggle.dispatch.data.DataReport.HostPath;
-import dev.waggle.dispatch.data.DataReport.VolumeCopy;
 import dev.waggle.manager.core.deciders.policy.PolicyWorld;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
@@ -13,6 +7,12 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.task.ContainerStatus;
+import dev.waggle.protocol.data.DataQuery;
+import dev.waggle.protocol.data.DataReport;
+import dev.waggle.protocol.data.DataReport.Content;
+import dev.waggle.protocol.data.DataReport.DataUser;
+import dev.waggle.protocol.data.DataReport.HostPath;
+import dev.waggle.protocol.data.DataReport.VolumeCopy;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

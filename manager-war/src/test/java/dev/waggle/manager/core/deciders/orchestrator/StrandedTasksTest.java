@@ -4,8 +4,6 @@ import static dev.waggle.testing.NetworkFixtures.on;
 import static dev.waggle.testing.NetworkFixtures.overlay;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeFaults;
-import dev.waggle.dispatch.TaskStatusUpdate;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.commands.node.NodeCommands;
@@ -17,6 +15,8 @@ import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.NodeFaults;
+import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,6 @@ import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static dev.waggle.manager.core.deciders.policy.Specs.startingFirst;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.data.DataReport;
 import dev.waggle.manager.adapter.rest.warn.ServiceWarnings;
 import dev.waggle.manager.core.commands.node.NodeCommands;
 import dev.waggle.manager.core.commands.service.ServiceCommands;
@@ -22,6 +21,7 @@ import dev.waggle.model.object.node.NodeState;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.data.DataReport;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -3,8 +3,6 @@ package dev.waggle.manager.core.deciders.text;
 import static dev.waggle.manager.core.Clusters.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Brief;
-import dev.waggle.dispatch.SecretValue;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.meta.Extra;
 import dev.waggle.model.object.RetainedSpec;
@@ -14,6 +12,8 @@ import dev.waggle.model.spec.volume.Mount;
 import dev.waggle.model.spec.volume.MountBuilder;
 import dev.waggle.model.spec.volume.VolumeOptions;
 import dev.waggle.model.task.CheckOutput;
+import dev.waggle.protocol.Brief;
+import dev.waggle.protocol.SecretValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.waggle.manager.core.membership.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Followed;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.node.LastLeader;
+import dev.waggle.protocol.Followed;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;

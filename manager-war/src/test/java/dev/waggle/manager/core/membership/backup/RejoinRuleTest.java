@@ -2,11 +2,11 @@ package dev.waggle.manager.core.membership.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.RefusedRestores;
-import dev.waggle.dispatch.RestoredManager;
 import dev.waggle.manager.core.membership.backup.RejoinRule.Decision;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.RefusedRestores;
+import dev.waggle.protocol.RestoredManager;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package dev.waggle.manager.core.membership.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.manager.core.membership.cluster.EpochRule.Told;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerLife;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package dev.waggle.manager.core.membership.cluster;
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerLife;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,6 @@ import static dev.waggle.manager.core.Clusters.node;
 import static dev.waggle.manager.core.Clusters.nodeId;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.CommandRunner;
 import dev.waggle.manager.core.commands.session.LinkTerms;
@@ -19,6 +18,7 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.NodeSpec;
 import dev.waggle.model.spec.Role;
+import dev.waggle.protocol.RaftSeat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,8 +5,6 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.MANAGER;
 import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Listeners;
 import dev.waggle.manager.core.membership.cluster.LocalSwarm;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.OpenClusterPort;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Save;
@@ -14,6 +12,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.MachineAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.ReportAddresses;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Listeners;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

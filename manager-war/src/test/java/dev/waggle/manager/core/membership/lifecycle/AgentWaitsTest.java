@@ -5,7 +5,6 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.LEAVE;
 import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Fence;
 import dev.waggle.manager.core.membership.cluster.SwarmMembership;
 import dev.waggle.manager.core.membership.lifecycle.NodeHarness.Client;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
@@ -14,6 +13,7 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.ClusterId;
 import dev.waggle.node.AgentDirectory;
+import dev.waggle.protocol.Fence;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;

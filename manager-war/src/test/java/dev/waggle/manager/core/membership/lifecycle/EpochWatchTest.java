@@ -3,11 +3,11 @@ package dev.waggle.manager.core.membership.lifecycle;
 import static dev.waggle.manager.core.membership.lifecycle.Members.MANAGER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerLife;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Manager;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Superseded;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Epochs;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerLife;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;

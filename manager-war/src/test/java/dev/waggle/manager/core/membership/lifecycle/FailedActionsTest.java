@@ -9,10 +9,10 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.MANAGER;
 import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Mark;
 import dev.waggle.manager.core.membership.lifecycle.NodeHarness.Client;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
+import dev.waggle.protocol.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

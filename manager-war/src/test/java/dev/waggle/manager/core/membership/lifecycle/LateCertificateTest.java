@@ -9,12 +9,12 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.ROOT;
 import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AskToJoin;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

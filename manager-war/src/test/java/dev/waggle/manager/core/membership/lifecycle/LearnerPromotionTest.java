@@ -2,10 +2,6 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerAddress;
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
@@ -15,6 +11,10 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextKey;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerAddress;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;

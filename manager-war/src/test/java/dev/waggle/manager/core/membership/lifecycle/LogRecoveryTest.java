@@ -7,8 +7,6 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.NEW_SEAT;
 import static dev.waggle.manager.core.membership.lifecycle.Members.OTHER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeIdentity;
-import dev.waggle.dispatch.NodeIdentity.Stage;
 import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Learner;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.LogStart;
@@ -18,6 +16,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.SurveyManagers;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
+import dev.waggle.protocol.NodeIdentity;
+import dev.waggle.protocol.NodeIdentity.Stage;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.RaftSeat;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.membership.cluster.LogMembers;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.RaftSeat;
 import java.util.Optional;
 import java.util.Set;
 

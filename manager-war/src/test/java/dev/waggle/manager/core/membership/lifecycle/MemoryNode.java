@@ -1,8 +1,5 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.NodeCredentials;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Close;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.CopyLog;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.DropLogCopy;
@@ -37,6 +34,9 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.Whereabouts;
 import dev.waggle.manager.core.membership.raft.DamagedLogException;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.NodeCredentials;
+import dev.waggle.protocol.NodeIdentity;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -11,8 +11,6 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.OTHER;
 import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.NodeIdentity;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.FollowAutolock;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.Install;
 import dev.waggle.manager.core.membership.lifecycle.NodeAction.StartLog;
@@ -27,6 +25,8 @@ import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NewSeat;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TakeSeat;
 import dev.waggle.manager.core.state.decision.RejectedException;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.NodeIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

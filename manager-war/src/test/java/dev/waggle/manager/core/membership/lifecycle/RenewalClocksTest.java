@@ -5,12 +5,12 @@ import static dev.waggle.manager.core.membership.lifecycle.Members.ROOT;
 import static dev.waggle.manager.core.membership.lifecycle.Members.WORKER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentFence;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentNews;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.AgentReport;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.NextCertificate;
 import dev.waggle.manager.core.membership.lifecycle.NodeQuery.TryCertificate;
+import dev.waggle.protocol.Epoch;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.waggle.manager.core.membership.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.NodeIdentity.Stage;
-import dev.waggle.dispatch.RaftSeat;
+import dev.waggle.protocol.NodeIdentity.Stage;
+import dev.waggle.protocol.RaftSeat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

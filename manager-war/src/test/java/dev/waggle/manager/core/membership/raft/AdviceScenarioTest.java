@@ -2,10 +2,6 @@ package dev.waggle.manager.core.membership.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
-import dev.waggle.dispatch.ManagerLife;
-import dev.waggle.dispatch.ManagerLife.LogFault;
-import dev.waggle.dispatch.ManagerLife.LostEntry;
 import dev.waggle.manager.adapter.raft.disk.ChecksummedLog;
 import dev.waggle.manager.adapter.raft.disk.SimulatedDisk;
 import dev.waggle.manager.core.membership.cluster.EpochRule;
@@ -14,6 +10,10 @@ import dev.waggle.manager.core.membership.cluster.Leaderless;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Condition;
 import dev.waggle.manager.core.membership.cluster.Leaderless.Voter;
 import dev.waggle.model.id.NodeId;
+import dev.waggle.protocol.Epoch;
+import dev.waggle.protocol.ManagerLife;
+import dev.waggle.protocol.ManagerLife.LogFault;
+import dev.waggle.protocol.ManagerLife.LostEntry;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;

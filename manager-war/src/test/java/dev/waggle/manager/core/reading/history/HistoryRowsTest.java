@@ -8,7 +8,6 @@ import static dev.waggle.manager.core.Clusters.serviceId;
 import static dev.waggle.manager.core.Clusters.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.NetworkedSwarm;
 import dev.waggle.manager.core.state.Applied;
@@ -23,6 +22,7 @@ import dev.waggle.model.spec.Availability;
 import dev.waggle.model.task.CheckOutput;
 import dev.waggle.model.task.ContainerStatus;
 import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.Epoch;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.waggle.manager.core.reading.history;
 
-import dev.waggle.dispatch.Epoch;
 import dev.waggle.manager.core.Clusters;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
@@ -12,6 +11,7 @@ import dev.waggle.model.meta.Version;
 import dev.waggle.model.object.Secret;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.SecretSpecBuilder;
+import dev.waggle.protocol.Epoch;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

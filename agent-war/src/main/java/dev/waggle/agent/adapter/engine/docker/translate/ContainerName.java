@@ -2,12 +2,12 @@ package dev.waggle.agent.adapter.engine.docker.translate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.waggle.agent.adapter.engine.TaskRef;
-import dev.waggle.dispatch.AssignedTask;
 import dev.waggle.model.id.Ids;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.task.TaskName;
+import dev.waggle.protocol.AssignedTask;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;

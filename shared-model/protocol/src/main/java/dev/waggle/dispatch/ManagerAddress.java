@@ -1,6 +1,0 @@
-package dev.waggle.dispatch;
-
-import dev.waggle.model.id.NodeId;
-
-/** A manager, and the host and port of its cluster port. */
-public record ManagerAddress(NodeId nodeId, String addr) {}

@@ -1,5 +1,0 @@
-/** A manager's queries to a node about the volumes and directories on its disks. */
-@NullMarked
-package dev.waggle.dispatch.data;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The protocol by which a manager relays container operations, such as exec, to an agent. */
-@NullMarked
-package dev.waggle.dispatch.exec;
-
-import org.jspecify.annotations.NullMarked;

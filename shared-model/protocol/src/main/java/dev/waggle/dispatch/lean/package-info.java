@@ -1,5 +1,0 @@
-/** The compact ("lean") encoding of network table messages. It is only sent, never stored. */
-@NullMarked
-package dev.waggle.dispatch.lean;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The protocol by which a manager reads task logs from an agent. */
-@NullMarked
-package dev.waggle.dispatch.logs;
-
-import org.jspecify.annotations.NullMarked;

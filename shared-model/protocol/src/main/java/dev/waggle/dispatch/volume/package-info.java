@@ -1,5 +1,0 @@
-/** The messages between leader and agents about cluster volumes. */
-@NullMarked
-package dev.waggle.dispatch.volume;
-
-import org.jspecify.annotations.NullMarked;

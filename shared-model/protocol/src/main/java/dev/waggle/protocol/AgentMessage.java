@@ -1,0 +1,215 @@
+package dev.waggle.protocol;
+
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.object.Cluster;
+import dev.waggle.model.object.node.NodeDescription;
+import dev.waggle.model.usage.UsageReport;
+import dev.waggle.protocol.network.NetworkReport;
+import dev.waggle.protocol.network.TableDigest;
+import dev.waggle.protocol.volume.VolumeOutcome;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** A message from an agent to the leader. */
+public sealed interface AgentMessage {
+  /** The protocol version. A manager refuses a session with an unknown one. */
+  int FORMAT = 1;
+
+  /**
+   * Opens a session. Older versions omit the last four components.
+   *
+   * @param processId random, generated at each start of the agent's process
+   * @param bootId the kernel's boot id, if it has one
+   * @param probeAddress host and port where the node's kernel accepts or refuses a TCP connect
+   * @param life the only epoch whose managers the agent follows now; empty if it follows any
+   * @param trust the trust mark of the credentials on the node's disk
+   * @param readsFormat the newest state format that the node's version reads
+   * @param table the digest of the network table that the agent holds; empty to get the whole table
+   */
+  @RecordBuilder
+  record Hello(
+      int format,
+      NodeId nodeId,
+      String processId,
+      Optional<String> bootId,
+      Optional<String> probeAddress,
+      NodeDescription description,
+      OptionalLong life,
+      Optional<String> trust,
+      OptionalLong readsFormat,
+      Optional<TableDigest> table)
+      implements AgentMessage, AgentMessageHelloBuilder.With {
+
+    /** Creates the hello of a current agent that follows a leader of any epoch. */
+    public Hello(
+        int format,
+        NodeId nodeId,
+        String processId,
+        Optional<String> bootId,
+        Optional<String> probeAddress,
+        NodeDescription description) {
+      this(
+          format,
+          nodeId,
+          processId,
+          bootId,
+          probeAddress,
+          description,
+          OptionalLong.empty(),
+          Optional.empty(),
+          OptionalLong.of(Cluster.FORMAT),
+          Optional.empty());
+    }
+
+    /** Returns a copy for an agent that follows only the given epoch. */
+    public Hello following(OptionalLong only) {
+      return withLife(only);
+    }
+  }
+
+  /**
+   * Keeps a session alive. Older versions may omit {@code remark} and all later components.
+   *
+   * @param sequence the number of the last assignment message that the agent accepted
+   * @param refused the agent's fence, if it refused a message with a lower one
+   * @param notReady why the node cannot accept tasks now; empty if it can
+   * @param beside other nodes that have containers on the same engine, sorted by id
+   * @param remark a warning for the operator that does not keep the node from accepting tasks
+   * @param network empty until the agent has checked its host
+   * @param faults empty if there are none
+   * @param images the pending query for unused images, if any
+   * @param usage empty unless there is a new sample
+   * @param patience the agent's idle timeout on the assignment stream; empty means 3 s
+   * @param volumes new outcomes of cluster volume orders, if any
+   */
+  record Heartbeat(
+      long sequence,
+      Optional<Fence> refused,
+      Optional<String> notReady,
+      List<NodeId> beside,
+      Optional<String> remark,
+      Optional<NetworkReport> network,
+      Optional<NodeFaults> faults,
+      Optional<ImageQuestion> images,
+      Optional<UsageReport> usage,
+      Optional<Duration> patience,
+      Optional<List<VolumeOutcome>> volumes)
+      implements AgentMessage {
+    /** The size limit. A manager parses heartbeats on a thread that other connections share. */
+    public static final int MOST_BYTES = 256 << 10;
+
+    public Heartbeat {
+      beside = Copies.of(beside);
+    }
+
+    public Heartbeat(
+        long sequence,
+        Optional<Fence> refused,
+        Optional<String> notReady,
+        List<NodeId> beside,
+        Optional<String> remark,
+        Optional<NetworkReport> network) {
+      this(
+          sequence,
+          refused,
+          notReady,
+          beside,
+          remark,
+          network,
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    public Heartbeat with(NodeFaults found) {
+      Optional<NodeFaults> any = Optional.of(found).filter(some -> !some.equals(NodeFaults.NONE));
+      return new Heartbeat(
+          sequence, refused, notReady, beside, remark, network, any, images, usage, patience,
+          volumes);
+    }
+
+    public Heartbeat asking(Optional<ImageQuestion> question) {
+      return new Heartbeat(
+          sequence, refused, notReady, beside, remark, network, faults, question, usage, patience,
+          volumes);
+    }
+
+    public Heartbeat reporting(Optional<UsageReport> sample) {
+      return new Heartbeat(
+          sequence, refused, notReady, beside, remark, network, faults, images, sample, patience,
+          volumes);
+    }
+
+    public Heartbeat waiting(Optional<Duration> limit) {
+      return new Heartbeat(
+          sequence, refused, notReady, beside, remark, network, faults, images, usage, limit,
+          volumes);
+    }
+
+    public Heartbeat answering(List<VolumeOutcome> outcomes) {
+      return new Heartbeat(
+          sequence,
+          refused,
+          notReady,
+          beside,
+          remark,
+          network,
+          faults,
+          images,
+          usage,
+          patience,
+          Optional.of(outcomes).filter(all -> !all.isEmpty()));
+    }
+
+    public Heartbeat(
+        long sequence,
+        Optional<Fence> refused,
+        Optional<String> notReady,
+        List<NodeId> beside,
+        Optional<String> remark) {
+      this(sequence, refused, notReady, beside, remark, Optional.empty());
+    }
+
+    public Heartbeat(
+        long sequence, Optional<Fence> refused, Optional<String> notReady, List<NodeId> beside) {
+      this(sequence, refused, notReady, beside, Optional.empty());
+    }
+  }
+
+  /**
+   * Reports task statuses. The first report of a session lists all of the agent's tasks.
+   *
+   * @param full whether all tasks are listed. Unused, but part of the released format
+   * @param farewell why the agent is about to go away, if it is. Older managers ignore it
+   * @param shutdown whether the agent stops because its machine shuts down. More reports follow.
+   *     Older managers see only the farewell
+   */
+  record Statuses(
+      boolean full,
+      List<TaskStatusUpdate> updates,
+      Optional<Farewell> farewell,
+      Optional<Boolean> shutdown)
+      implements AgentMessage {
+    public Statuses {
+      updates = Copies.of(updates);
+    }
+
+    public Statuses(boolean full, List<TaskStatusUpdate> updates, Optional<Farewell> farewell) {
+      this(full, updates, farewell, Optional.empty());
+    }
+
+    public Statuses(boolean full, List<TaskStatusUpdate> updates) {
+      this(full, updates, Optional.empty());
+    }
+
+    public Statuses announcingShutdown() {
+      return new Statuses(full, updates, Optional.of(Farewell.STOPPING), Optional.of(true));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package dev.waggle.protocol;
+
+import dev.waggle.model.id.TaskId;
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.object.Task;
+import dev.waggle.model.policy.RunOptions;
+import dev.waggle.model.spec.network.PortConfig;
+import dev.waggle.model.task.TaskState;
+import dev.waggle.protocol.data.DataGuard;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A task as the leader sends it to its node.
+ *
+ * @param task the task, with its spec filled in
+ * @param serviceName the service's name when the task was created
+ * @param serviceLabels the service's labels when the task was created
+ * @param ports the service's published ports, with allocated numbers
+ * @param registryAuth pull credentials, from a registry secret or the client: base64 of JSON
+ * @param run the {@code docker run} options that the leader validated. Agents must not read them
+ *     from the label, which an older leader passes on unchecked
+ * @param data empty if the task has no local data to guard, and from older versions
+ */
+@RecordBuilder
+public record AssignedTask(
+    Task task,
+    String serviceName,
+    Map<String, String> serviceLabels,
+    List<PortConfig> ports,
+    Optional<String> registryAuth,
+    Optional<RunOptions> run,
+    Optional<DataGuard> data)
+    implements AssignedTaskBuilder.With {
+  public AssignedTask {
+    serviceLabels = Copies.of(serviceLabels);
+    ports = Copies.of(ports);
+    if (task.spec().isEmpty()) {
+      throw new IllegalArgumentException("task without spec: " + task.id());
+    }
+  }
+
+  /** A task of a service without labels. */
+  public AssignedTask(
+      Task task, String serviceName, List<PortConfig> ports, Optional<String> registryAuth) {
+    this(task, serviceName, Map.of(), ports, registryAuth, Optional.empty(), Optional.empty());
+  }
+
+  public TaskId id() {
+    return task.id();
+  }
+
+  public TaskState desiredState() {
+    return task.desiredState();
+  }
+
+  /** Returns a copy without registry credentials, which must not be written to disk. */
+  public AssignedTask withoutCredentials() {
+    return withRegistryAuth(Optional.empty());
+  }
+
+  @Override
+  public String toString() {
+    return "AssignedTask[" + id() + ", " + serviceName + ", desired " + desiredState() + "]";
+  }
+}

@@ -1,0 +1,34 @@
+package dev.waggle.protocol;
+
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.object.node.RemovedImages;
+import java.util.List;
+
+/**
+ * Asks the leader which images may be removed; {@link ManagerMessage.UnusedImages} answers.
+ *
+ * @param number grows with each question. Heartbeats repeat a question until it is answered
+ * @param images none until a leader has said that clean-up is on
+ * @param removed the images that the node has removed, for the history
+ */
+public record ImageQuestion(long number, List<Image> images, RemovedImages removed) {
+  public static final int MOST_IMAGES = 50;
+
+  /** The text for disk pressure in a heartbeat's remark. Managers search for it. */
+  public static final String DISK_PRESSURE = "the engine's disk has reached 85 %";
+
+  public ImageQuestion {
+    images = Copies.of(images);
+  }
+
+  /**
+   * An image that the node has pulled.
+   *
+   * @param keys all names by which a spec may refer to it, each as an {@code ImageReference.key}
+   */
+  public record Image(String id, List<String> keys) {
+    public Image {
+      keys = Copies.of(keys);
+    }
+  }
+}

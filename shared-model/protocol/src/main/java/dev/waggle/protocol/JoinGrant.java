@@ -1,0 +1,43 @@
+package dev.waggle.protocol;
+
+import dev.waggle.model.id.ClusterId;
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.spec.Role;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The answer to a {@link JoinRequest}.
+ *
+ * @param certificate PEM text: the node's certificate, followed by any intermediates
+ * @param addr the node's advertised address as the leader knows it now
+ * @param seat a new manager's raft id and the other voters; empty for a worker
+ * @param lock a manager's autolock setting; empty for a worker, and from older versions
+ */
+public record JoinGrant(
+    NodeId nodeId,
+    ClusterId clusterId,
+    Role role,
+    String certificate,
+    String addr,
+    Epoch epoch,
+    List<ManagerAddress> managers,
+    Optional<RaftSeat> seat,
+    Optional<LockSetting> lock) {
+  public JoinGrant {
+    managers = Copies.of(managers);
+  }
+
+  public JoinGrant(
+      NodeId nodeId,
+      ClusterId clusterId,
+      Role role,
+      String certificate,
+      String addr,
+      Epoch epoch,
+      List<ManagerAddress> managers,
+      Optional<RaftSeat> seat) {
+    this(nodeId, clusterId, role, certificate, addr, epoch, managers, seat, Optional.empty());
+  }
+}

@@ -1,0 +1,101 @@
+package dev.waggle.protocol;
+
+/**
+ * The API paths that Waggle adds to Docker's, for nodes and operators. The gate's route table
+ * defines who may call each one, and which manager answers.
+ */
+public final class Paths {
+  public static final String V1 = "/waggle/v1";
+
+  // Joining, and renewing certificates.
+  public static final String ROOT = V1 + "/ca";
+  public static final String JOIN = V1 + "/join";
+  public static final String RENEW = V1 + "/renew";
+
+  // Requests of agents.
+  public static final String AGENT = V1 + "/agent";
+
+  /** Opens a session. Its sub-paths are the session id plus one of the next three names. */
+  public static final String SESSION = AGENT + "/session";
+
+  public static final String HEARTBEAT = "heartbeat";
+  public static final String STATUSES = "statuses";
+  public static final String ASSIGNMENTS = "assignments";
+
+  /** Gets the value of a secret from its driver, for a task that is about to start. */
+  public static final String SECRET_VALUE = AGENT + "/secret";
+
+  /** Offers the connection to a manager, which may call the agent on it. */
+  public static final String CALL = AGENT + "/call";
+
+  // Requests between managers.
+  public static final String RAFT = V1 + "/raft";
+  public static final String EPOCH = RAFT + "/epoch";
+  public static final String PROBE = RAFT + "/probe";
+  public static final String SHOWN = RAFT + "/shown";
+
+  /** A restored manager calls this on every node. */
+  public static final String FOLLOWED = V1 + "/followed";
+
+  // Requests of a manager to the leader about its own Raft membership.
+  public static final String SEAT = V1 + "/seat";
+  public static final String TAKE_SEAT = SEAT + "/take";
+  public static final String LEAVE_SEAT = SEAT + "/leave";
+  public static final String SEAT_AGAIN = SEAT + "/again";
+  public static final String SEAT_ADDRESS = SEAT + "/address";
+
+  // Requests of operators.
+  public static final String HISTORY = V1 + "/history";
+  public static final String PAST = V1 + "/past";
+  public static final String VOLUMES = V1 + "/volumes";
+  public static final String SETTINGS = V1 + "/settings";
+  public static final String ENLARGE_INGRESS = V1 + "/ingress/enlarge";
+  public static final String CLIENTS = V1 + "/clients";
+  public static final String BACKUP = V1 + "/backup";
+
+  /** Reports that the last backup is on the disk. */
+  public static final String BACKUP_WRITTEN = BACKUP + "/written";
+
+  public static final String RESTORE = V1 + "/local/restore";
+  public static final String RESTORE_PARTS = RESTORE + "/parts";
+
+  /** A path, not a field: an older node would ignore a field, and run a real restore. */
+  public static final String REHEARSE = RESTORE + "/rehearsal";
+
+  public static final String REJOIN = V1 + "/local/rejoin";
+  public static final String OPENAPI = V1 + "/openapi";
+  public static final String EXPLAIN = V1 + "/tasks/{id}/explain";
+  public static final String EXPLAIN_SERVICE = V1 + "/services/{id}/explain";
+  public static final String COMPOSE_OF_SERVICE = V1 + "/services/{id}/compose";
+  public static final String REBALANCE = V1 + "/rebalance";
+  public static final String LOCAL_VOLUMES = V1 + "/local-volumes";
+  public static final String USAGE = V1 + "/usage";
+  public static final String VIEW = V1 + "/view";
+
+  // Writes that Docker does not have.
+  public static final String APPLY = V1 + "/apply";
+  public static final String STACKS = V1 + "/stacks";
+  public static final String UPDATE_SERVICE = V1 + "/services/{id}/update";
+  public static final String UPDATE_NODE = V1 + "/nodes/{id}/update";
+  public static final String REPLACE_SECRET = V1 + "/secrets/{id}/replace";
+  public static final String REPLACE_CONFIG = V1 + "/configs/{id}/replace";
+
+  // The console's links and sessions.
+
+  public static final String CONSOLE = V1 + "/console";
+  public static final String CONSOLE_LINKS = CONSOLE + "/links";
+
+  /** The caller's own session. */
+  public static final String CONSOLE_SESSION = CONSOLE + "/session";
+
+  public static final String CONSOLE_SESSIONS = CONSOLE + "/sessions";
+
+  /** A manager calls this on the leader to store a change of the sessions. */
+  public static final String CONSOLE_CHANGES = CONSOLE + "/changes";
+
+  // Dry runs.
+  public static final String PLAN = V1 + "/plan";
+  public static final String WHAT_IF = V1 + "/what-if";
+
+  private Paths() {}
+}

@@ -1,0 +1,19 @@
+package dev.waggle.protocol;
+
+import dev.waggle.model.meta.Copies;
+import java.util.List;
+
+/**
+ * {@code GET /waggle/v1/raft/probe}, between managers.
+ *
+ * @param answered whether the machine answers the manager that was asked
+ * @param also the results for the request's other machines; empty from an older manager
+ */
+public record ProbeAnswer(boolean answered, List<Boolean> also) {
+  /** How many machines one request may name. */
+  public static final int MOST_MACHINES = 64;
+
+  public ProbeAnswer {
+    also = Copies.of(also);
+  }
+}

@@ -1,0 +1,23 @@
+package dev.waggle.protocol;
+
+import dev.waggle.model.id.NodeId;
+import java.util.Optional;
+
+/**
+ * {@code <data>/restored.json}: the address of a manager that was restored from a backup. The
+ * manager WAR writes it when that manager calls. The agent tries it like any other manager, so the
+ * rules of epochs decide whether the node follows it.
+ *
+ * @param node the node that was called; the file may outlast its membership
+ * @param epoch the restored manager's
+ * @param asked whether the operator has named it, with {@code waggle rejoin}
+ */
+public record RestoredManager(
+    int format, NodeId node, long epoch, ManagerAddress manager, boolean asked) {
+  public static final int FORMAT = 2;
+
+  /** Whether this file is for the node, and the node has not yet followed the restored epoch. */
+  public boolean isPending(NodeId self, Optional<Fence> held) {
+    return node.equals(self) && epoch > held.map(Fence::epoch).orElse(0L);
+  }
+}

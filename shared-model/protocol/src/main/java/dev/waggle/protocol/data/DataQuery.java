@@ -1,0 +1,21 @@
+package dev.waggle.protocol.data;
+
+import java.util.List;
+
+/**
+ * Asks a node what data it has. A {@link DataReport} answers.
+ *
+ * @param volumes name prefixes of local volumes; the empty string matches all
+ * @param paths absolute paths on the engine's host
+ * @param images the images whose {@code VOLUME}s to report; none is pulled
+ * @param projects the Compose projects or stacks whose containers to report, whatever they mount
+ */
+public record DataQuery(
+    List<String> volumes, List<String> paths, List<String> images, List<String> projects) {
+  public DataQuery {
+    volumes = List.copyOf(volumes);
+    paths = List.copyOf(paths);
+    images = List.copyOf(images);
+    projects = List.copyOf(projects);
+  }
+}

@@ -1,0 +1,91 @@
+package dev.waggle.protocol.data;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A node's complete answer to a {@link DataQuery}.
+ *
+ * @param storage equal for nodes that share one engine, and only for those
+ * @param volumes the queried volumes that exist on the node's own disk
+ * @param paths one entry for each queried path
+ * @param containers all containers, running or not, with a queried mount or project
+ * @param imageVolumes the {@code VOLUME}s of each image of the query that the node has
+ * @param remoteVolumes the volumes, queried by full name, that are on a file server or use a
+ *     plugin. A spec does not reveal this for an external volume
+ */
+public record DataReport(
+    String storage,
+    List<VolumeCopy> volumes,
+    List<HostPath> paths,
+    List<DataUser> containers,
+    Map<String, List<String>> imageVolumes,
+    List<String> remoteVolumes) {
+  public DataReport(
+      String storage,
+      List<VolumeCopy> volumes,
+      List<HostPath> paths,
+      List<DataUser> containers,
+      Map<String, List<String>> imageVolumes) {
+    this(storage, volumes, paths, containers, imageVolumes, List.of());
+  }
+
+  /**
+   * A volume of the driver {@code local}.
+   *
+   * @param empty whether it is known to have no file
+   * @param anonymous whether the engine has chosen its name
+   */
+  public record VolumeCopy(String name, boolean empty, boolean anonymous) {}
+
+  /** What is at a path. */
+  public enum Content {
+    MISSING,
+    /** A directory without entries, or a file without bytes. */
+    EMPTY,
+    /** Any other directory or file, also one that exists and cannot be read. */
+    FILLED,
+    /** A socket, a device or a pipe. */
+    SPECIAL,
+    /** The node cannot tell whether it exists. */
+    UNKNOWN
+  }
+
+  /**
+   * A path on the engine's host.
+   *
+   * @param anchor the path if it exists, else its nearest ancestor that does
+   * @param identity of the anchor: equal on two nodes only if it is the same inode of one kernel
+   * @param network whether the anchor is on a network or cluster file system
+   */
+  public record HostPath(
+      String path, Content content, String anchor, String identity, boolean network) {}
+
+  /**
+   * A container.
+   *
+   * @param running also if it is paused or restarting
+   * @param task the task id; empty unless the container is a swarm task
+   * @param project Compose's project, or the task's stack; may be empty text
+   * @param service Compose's service, or the task's without the stack's prefix; may be empty text
+   */
+  public record DataUser(
+      String name,
+      boolean running,
+      String task,
+      String project,
+      String service,
+      List<UsedMount> mounts) {
+    public boolean isOfCompose() {
+      return task.isEmpty() && !project.isEmpty();
+    }
+  }
+
+  /**
+   * A volume or bind of a container.
+   *
+   * @param source the volume's name, or the bind's absolute path
+   * @param anonymous whether the engine has chosen the volume's name
+   */
+  public record UsedMount(String source, String target, boolean writable, boolean anonymous) {}
+}

@@ -1,0 +1,92 @@
+package dev.waggle.protocol.lean;
+
+import java.io.ByteArrayOutputStream;
+
+/** Bit-packs random ids, which do not compress: 130 bits for an id, 48 for a short id. */
+enum Digits {
+  ID(36, 5, 26, 25),
+  SHORT_ID(16, 6, 24, 12);
+
+  private final int radix;
+  private final int groupDigits;
+  private final int groupBits;
+  private final int length;
+
+  Digits(int radix, int groupDigits, int groupBits, int length) {
+    this.radix = radix;
+    this.groupDigits = groupDigits;
+    this.groupBits = groupBits;
+    this.length = length;
+  }
+
+  boolean fits(String text) {
+    boolean fits = text.length() == length;
+    for (int i = 0; fits && i < length; i++) {
+      int digit = Character.digit(text.charAt(i), radix);
+      fits = digit >= 0 && Character.forDigit(digit, radix) == text.charAt(i);
+    }
+    return fits;
+  }
+
+  static final class Sink {
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private long pending;
+    private int bits;
+
+    void write(Digits form, String text) {
+      for (int at = 0; at < form.length; at += form.groupDigits) {
+        pending |= Long.parseLong(text, at, at + form.groupDigits, form.radix) << bits;
+        bits += form.groupBits;
+        flushDownTo(Byte.SIZE - 1);
+      }
+    }
+
+    byte[] finish() {
+      flushDownTo(0);
+      return bytes.toByteArray();
+    }
+
+    private void flushDownTo(int left) {
+      for (; bits > left; bits -= Byte.SIZE) {
+        bytes.write((int) pending);
+        pending >>>= Byte.SIZE;
+      }
+    }
+  }
+
+  static final class Source {
+    private final byte[] bytes;
+    private int next;
+    private long pending;
+    private int bits;
+
+    Source(byte[] bytes) {
+      this.bytes = bytes;
+    }
+
+    String read(Digits form) {
+      char[] text = new char[form.length];
+      for (int at = 0; at < form.length; at += form.groupDigits) {
+        int group = take(form.groupBits);
+        for (int i = form.groupDigits - 1; i >= 0; i--) {
+          text[at + i] = Character.forDigit(group % form.radix, form.radix);
+          group /= form.radix;
+        }
+      }
+      return new String(text);
+    }
+
+    private int take(int wanted) {
+      for (; bits < wanted; bits += Byte.SIZE) {
+        if (next == bytes.length) {
+          throw new IllegalArgumentException("it has fewer ids than rows");
+        }
+        pending |= (bytes[next++] & 0xffL) << bits;
+      }
+      int taken = (int) (pending & ((1L << wanted) - 1));
+      pending >>>= wanted;
+      bits -= wanted;
+      return taken;
+    }
+  }
+}

@@ -1,0 +1,164 @@
+package dev.waggle.protocol.lean;
+
+import dev.waggle.model.id.NodeId;
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.protocol.ManagerMessage.Networks;
+import dev.waggle.protocol.lean.LeanTable.Name;
+import dev.waggle.protocol.lean.LeanTable.Patch;
+import dev.waggle.protocol.lean.LeanTable.Shape;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MemberRow.Address;
+import dev.waggle.protocol.network.MeshPort;
+import dev.waggle.protocol.network.NetworkTable;
+import dev.waggle.protocol.network.NodeRow;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Decodes one message from a {@link LeanTable}. Each row consumes an id or a row of the held table,
+ * so a short message cannot expand to many rows.
+ */
+public final class LeanReader {
+  private final List<NodeId> nodes;
+  private final Digits.Source random;
+  private final List<MemberRow> members = new ArrayList<>();
+
+  private LeanReader(List<NodeRow> nodes, Payload random) {
+    this.nodes = nodes.stream().map(NodeRow::id).sorted().toList();
+    this.random = new Digits.Source(random.bytes());
+  }
+
+  /**
+   * @param held the table after the stream's earlier messages; before the first, the offered one
+   * @throws IllegalArgumentException if the message is malformed, or was made for another table
+   */
+  public static Networks read(LeanTable table, Payload random, NetworkTable held) {
+    Networks rest = table.rest();
+    LeanReader reader =
+        new LeanReader(rest.appliedTo(NetworkTable.EMPTY.withNodes(held.nodes())).nodes(), random);
+    table.rows().forEach(reader::add);
+    if (!table.patches().isEmpty()) {
+      reader.patch(table.patches(), held.members());
+    }
+    List<MemberRow> all = reader.members;
+    long check = 0;
+    for (MemberRow row : all) {
+      check = LeanTable.checked(check, row);
+    }
+    require(check == table.check(), "it was made for another table");
+    all.addAll(rest.put().members());
+    all.sort(Comparator.comparing(MemberRow::id));
+    return rest.withMembers(all);
+  }
+
+  private void add(LeanTable.Rows rows) {
+    Shape shape = rows.shape();
+    require(
+        shape.names().size() <= LeanTable.MOST_NAMES
+            && shape.names().stream()
+                .allMatch(name -> name.beginning().length() <= LeanTable.LONGEST_NAME),
+        "a row has too many or too long names");
+    require(rows.addresses().size() == shape.networks().size(), "a network has no column");
+    List<Column> ips = rows.addresses().stream().map(Column::new).toList();
+    Column slots = new Column(rows.slots());
+    Column positions = new Column(rows.nodes());
+    // Copied here, so that all rows share them.
+    List<String> nameservers = List.copyOf(shape.nameservers());
+    List<MeshPort> ports = List.copyOf(shape.ports());
+    while (positions.hasNext()) {
+      long position = positions.next();
+      require(position >= 0 && position < nodes.size(), "it names an unknown node");
+      NodeId node = nodes.get((int) position);
+      String id = random.read(Digits.ID);
+      List<Address> addresses = new ArrayList<>();
+      for (int i = 0; i < ips.size(); i++) {
+        addresses.add(Address.of(shape.networks().get(i), Ipv4.text(ips.get(i).next())));
+      }
+      List<String> names = new ArrayList<>();
+      shape.names().forEach(name -> names.add(name(name, id, node, slots)));
+      members.add(
+          new MemberRow(
+              id, shape.service(), node, shape.duty(), addresses, names, nameservers, ports));
+    }
+  }
+
+  private String name(Name name, String id, NodeId node, Column slots) {
+    return switch (name.ending()) {
+      case NONE -> name.beginning();
+      case SLOT_AND_ID -> name.beginning() + slots.next() + "." + id;
+      case NODE_AND_ID -> name.beginning() + node.value() + "." + id;
+      case SHORT_ID -> name.beginning() + random.read(Digits.SHORT_ID);
+    };
+  }
+
+  private void patch(List<LeanTable.Patches> all, List<MemberRow> held) {
+    Map<Address, Patch> wanted = new LinkedHashMap<>();
+    for (LeanTable.Patches alike : all) {
+      require(wanted.size() + alike.addresses().size() <= held.size(), "it changes unknown rows");
+      Column ips = new Column(alike.addresses());
+      while (ips.hasNext()) {
+        wanted.put(Address.of(alike.patch().network(), Ipv4.text(ips.next())), alike.patch());
+      }
+    }
+    Map<Address, MemberRow> found = tasksAt(wanted.keySet(), held);
+    wanted.forEach(
+        (address, patch) -> {
+          MemberRow was = found.get(address);
+          if (was == null) {
+            throw new IllegalArgumentException("it changes an unknown row at " + address.ip());
+          }
+          List<String> names = new ArrayList<>(was.names());
+          if (patch.addsShortId()) {
+            names.add(random.read(Digits.SHORT_ID));
+          }
+          members.add(was.withDuty(patch.duty()).withNames(names));
+        });
+  }
+
+  /** No two tasks share an address. If they did, the checksum would detect a wrong match. */
+  private static Map<Address, MemberRow> tasksAt(Set<Address> addresses, List<MemberRow> held) {
+    Set<String> ips = addresses.stream().map(Address::ip).collect(Collectors.toSet());
+    Map<Address, MemberRow> found = new HashMap<>();
+    for (MemberRow row : held) {
+      if (!row.addresses().isEmpty()
+          && ips.contains(row.addresses().get(0).ip())
+          && Digits.ID.fits(row.id())) {
+        found.put(row.addresses().get(0), row);
+      }
+    }
+    return found;
+  }
+
+  private static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw new IllegalArgumentException(otherwise);
+    }
+  }
+
+  private static final class Column {
+    private final Iterator<Long> differences;
+    private long number;
+
+    Column(List<Long> differences) {
+      this.differences = differences.iterator();
+    }
+
+    boolean hasNext() {
+      return differences.hasNext();
+    }
+
+    long next() {
+      require(hasNext(), "a column is too short");
+      number += differences.next();
+      return number;
+    }
+  }
+}

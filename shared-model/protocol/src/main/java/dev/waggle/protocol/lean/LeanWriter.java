@@ -1,0 +1,197 @@
+package dev.waggle.protocol.lean;
+
+import dev.waggle.model.net.Ipv4;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.protocol.ManagerMessage.Networks;
+import dev.waggle.protocol.lean.LeanTable.Ending;
+import dev.waggle.protocol.lean.LeanTable.Name;
+import dev.waggle.protocol.lean.LeanTable.Patch;
+import dev.waggle.protocol.lean.LeanTable.Shape;
+import dev.waggle.protocol.network.MemberRow;
+import dev.waggle.protocol.network.MemberRow.Address;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Encodes one message as a {@link LeanTable}. Rows that do not fit the columns stay plain. */
+public final class LeanWriter {
+  private static final Predicate<String> SLOT =
+      Pattern.compile("[1-9][0-9]{0,17}").asMatchPredicate();
+
+  private final TableBase base;
+  private final Map<Shape, List<Member>> shapes = new LinkedHashMap<>();
+  private final Map<Patch, List<Member>> patches = new LinkedHashMap<>();
+  private final List<MemberRow> plain = new ArrayList<>();
+  private final Digits.Sink random = new Digits.Sink();
+  private long check;
+
+  /**
+   * @param random the ids and short ids, in the order of the columns
+   */
+  public record Written(LeanTable table, Payload random) {}
+
+  private record Member(MemberRow row, List<Long> addresses) {}
+
+  private LeanWriter(TableBase base) {
+    this.base = base;
+  }
+
+  /** Encodes the message. Returns empty if no member fits, or members are not sorted by id. */
+  public static Optional<Written> write(Networks message, TableBase base) {
+    LeanWriter writer = new LeanWriter(base);
+    String last = "";
+    for (MemberRow row : message.put().members()) {
+      if (row.id().compareTo(last) <= 0) {
+        return Optional.empty();
+      }
+      last = row.id();
+      writer.add(row);
+    }
+    return writer.plain.size() == message.put().members().size()
+        ? Optional.empty()
+        : Optional.of(writer.written(message));
+  }
+
+  private void add(MemberRow row) {
+    Member member = new Member(row, numbers(row.addresses()));
+    if (member.addresses().isEmpty() || !Digits.ID.fits(row.id())) {
+      plain.add(row);
+      return;
+    }
+    Optional<Patch> patch =
+        Optional.ofNullable(base.members().get(row.id())).flatMap(was -> patch(was, row));
+    if (patch.isPresent()) {
+      patches.computeIfAbsent(patch.get(), key -> new ArrayList<>()).add(member);
+    } else if (position(row) >= 0
+        && row.names().size() <= LeanTable.MOST_NAMES
+        && row.names().stream().allMatch(name -> name.length() <= LeanTable.LONGEST_NAME)) {
+      shapes.computeIfAbsent(shape(row), key -> new ArrayList<>()).add(member);
+    } else {
+      plain.add(row);
+    }
+  }
+
+  /** Returns the IPs as numbers, or an empty list if one is not IPv4 or has a MAC or aliases. */
+  private static List<Long> numbers(List<Address> addresses) {
+    List<Long> numbers = new ArrayList<>();
+    for (Address at : addresses) {
+      OptionalLong number = Ipv4.parse(at.ip());
+      if (number.isEmpty() || !at.equals(Address.of(at.network(), at.ip()))) {
+        return List.of();
+      }
+      numbers.add(number.getAsLong());
+    }
+    return numbers;
+  }
+
+  private long position(MemberRow row) {
+    return Collections.binarySearch(base.nodes(), row.node());
+  }
+
+  private static Optional<Patch> patch(MemberRow was, MemberRow row) {
+    int had = was.names().size();
+    boolean adds = row.names().size() == had + 1 && Digits.SHORT_ID.fits(row.names().get(had));
+    MemberRow without = adds ? row.withNames(row.names().subList(0, had)) : row;
+    return without.equals(was.withDuty(row.duty()))
+        ? Optional.of(new Patch(row.addresses().get(0).network(), row.duty(), adds))
+        : Optional.empty();
+  }
+
+  private static Shape shape(MemberRow row) {
+    return new Shape(
+        row.service(),
+        row.duty(),
+        row.addresses().stream().map(Address::network).toList(),
+        row.names().stream().map(name -> name(name, row)).toList(),
+        row.nameservers(),
+        row.ports());
+  }
+
+  private static Name name(String name, MemberRow row) {
+    if (Digits.SHORT_ID.fits(name)) {
+      return new Name("", Ending.SHORT_ID);
+    }
+    if (name.endsWith("." + row.id())) {
+      int begin = name.lastIndexOf('.', endOfPlace(name) - 1) + 1;
+      String place = name.substring(begin, endOfPlace(name));
+      if (SLOT.test(place)) {
+        return new Name(name.substring(0, begin), Ending.SLOT_AND_ID);
+      }
+      if (place.equals(row.node().value())) {
+        return new Name(name.substring(0, begin), Ending.NODE_AND_ID);
+      }
+    }
+    return new Name(name, Ending.NONE);
+  }
+
+  private static int endOfPlace(String taskName) {
+    return taskName.lastIndexOf('.');
+  }
+
+  private Written written(Networks message) {
+    Stream.concat(shapes.values().stream(), patches.values().stream())
+        .forEach(members -> members.sort(Comparator.comparing(one -> one.addresses().get(0))));
+    List<LeanTable.Rows> whole = new ArrayList<>();
+    shapes.forEach((shape, members) -> whole.add(rows(shape, members)));
+    List<LeanTable.Patches> patched = new ArrayList<>();
+    patches.forEach((patch, members) -> patched.add(patched(patch, members)));
+    return new Written(
+        new LeanTable(message.withMembers(plain), whole, patched, check),
+        Payload.owning(random.finish()));
+  }
+
+  private LeanTable.Rows rows(Shape shape, List<Member> members) {
+    List<Long> nodes = new ArrayList<>();
+    List<Long> slots = new ArrayList<>();
+    for (Member member : members) {
+      MemberRow row = member.row();
+      check = LeanTable.checked(check, row);
+      nodes.add(position(row));
+      random.write(Digits.ID, row.id());
+      for (int i = 0; i < row.names().size(); i++) {
+        String name = row.names().get(i);
+        Name form = shape.names().get(i);
+        if (form.ending() == Ending.SHORT_ID) {
+          random.write(Digits.SHORT_ID, name);
+        } else if (form.ending() == Ending.SLOT_AND_ID) {
+          slots.add(Long.parseLong(name, form.beginning().length(), endOfPlace(name), 10));
+        }
+      }
+    }
+    return new LeanTable.Rows(
+        shape,
+        column(nodes),
+        column(slots),
+        IntStream.range(0, shape.networks().size()).mapToObj(i -> addresses(members, i)).toList());
+  }
+
+  private LeanTable.Patches patched(Patch patch, List<Member> members) {
+    for (Member member : members) {
+      check = LeanTable.checked(check, member.row());
+      if (patch.addsShortId()) {
+        List<String> names = member.row().names();
+        random.write(Digits.SHORT_ID, names.get(names.size() - 1));
+      }
+    }
+    return new LeanTable.Patches(patch, addresses(members, 0));
+  }
+
+  private static List<Long> addresses(List<Member> members, int network) {
+    return column(members.stream().map(member -> member.addresses().get(network)).toList());
+  }
+
+  private static List<Long> column(List<Long> numbers) {
+    return IntStream.range(0, numbers.size())
+        .mapToObj(i -> numbers.get(i) - (i == 0 ? 0 : numbers.get(i - 1)))
+        .toList();
+  }
+}

@@ -1,0 +1,50 @@
+package dev.waggle.protocol.network;
+
+import dev.waggle.model.meta.Copies;
+import dev.waggle.model.net.LeaseClaims;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A node's network status, sent with each heartbeat. An agent that sends it can read the table.
+ *
+ * @param form empty if the node cannot run overlay networks
+ * @param lack why it cannot, and the command that fixes it; empty if it can
+ * @param address the node's data path address
+ * @param mtu the MTU of the link with that address, in bytes
+ * @param used subnets that the host has or routes, other than this swarm's networks
+ * @param tunnelKey the public WireGuard key; empty if the node cannot run encrypted networks
+ * @param guests the standalone containers on attachable networks
+ * @param troubles current problems, each with a remedy
+ * @param applied the fence index of the newest table in effect on the host; 0 for none
+ * @param otherAddresses further addresses of the host; only the first 16 are used
+ * @param stopping ids of tasks that the node itself is stopping; they leave the balancers, too
+ * @param leases empty while the node does not know its containers; its leases then stay unchanged
+ * @param shared the subnets of {@code used} that an overlay network may still overlap
+ */
+@RecordBuilder
+public record NetworkReport(
+    Optional<NetworkForm> form,
+    Optional<String> lack,
+    String address,
+    int mtu,
+    List<String> used,
+    Optional<String> tunnelKey,
+    List<MemberRow> guests,
+    List<String> troubles,
+    long applied,
+    List<String> otherAddresses,
+    List<String> stopping,
+    Optional<LeaseClaims> leases,
+    List<String> shared)
+    implements NetworkReportBuilder.With {
+  public NetworkReport {
+    used = Copies.of(used);
+    shared = Copies.of(shared);
+    otherAddresses = Copies.of(otherAddresses);
+    stopping = Copies.of(stopping);
+    guests = Copies.of(guests);
+    troubles = Copies.of(troubles);
+  }
+}
