@@ -39,11 +39,6 @@ class ArchitectureTest {
   }
 
   @Test
-  void core_is_layered() {
-    Layering.coreIsLayered().check(MANAGER);
-  }
-
-  @Test
   void adapters_do_not_know_each_other() {
     Layering.adaptersDoNotKnowEachOther().check(MANAGER);
   }

@@ -145,7 +145,7 @@ class DocumentationTest {
         List.of(
             "`Layering` `Layering.noStaticFieldChanges` `arch.Layering` `LayeringTest.a_m…`",
             "`Layerings` `Layering.noSuchRule` `agent.Layering` `LayeringTest.z_m…` `z_m…`",
-            "`core.nowhere` `core/engine/Nobody.java` `core.engine` `docker service ls`");
+            "`core.nowhere` `core/engine/Nobody.java` `core.leader` `docker service ls`");
     assertThat(unknown(ROOT.resolve("docs/page.md"), lines))
         .containsExactly(
             "docs/page.md:2: Layerings",

@@ -8,7 +8,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -103,14 +102,14 @@ public final class Layering {
         classes()
             .that(resideInAPackage(CORE))
             .and()
-            .resideOutsideOfPackage("dev.waggle..core.state..")
+            .resideOutsideOfPackage("dev.waggle..core.state")
             .should()
             .onlyDependOnClassesThat(always)
             .allowEmptyShould(true);
     ArchRule state =
         classes()
             .that()
-            .resideInAPackage("dev.waggle..core.state..")
+            .resideInAPackage("dev.waggle..core.state")
             .should()
             .onlyDependOnClassesThat(always.or(resideInAPackage("org.pcollections..")))
             .allowEmptyShould(true);
@@ -147,34 +146,12 @@ public final class Layering {
         .as("core has no clock, no chance, no thread");
   }
 
-  /** The features of the core form no cycle. */
+  /** The packages of the core form no cycle. */
   public static ArchRule coreHasNoCycles() {
     return slices()
-        .matching("dev.waggle..core.(*)..")
+        .matching("dev.waggle..core.(**)")
         .should()
         .beFreeOfCycles()
-        .allowEmptyShould(true);
-  }
-
-  /** State knows nobody, deciding knows state, features know both, the engine knows all. */
-  public static ArchRule coreIsLayered() {
-    return layeredArchitecture()
-        .consideringOnlyDependenciesInAnyPackage(CORE)
-        .withOptionalLayers(true)
-        .layer("state")
-        .definedBy("dev.waggle..core.state..")
-        .layer("decision")
-        .definedBy("dev.waggle..core.decision..")
-        .layer("features")
-        .definedBy(new Feature())
-        .layer("engine")
-        .definedBy("dev.waggle..core.engine..")
-        .whereLayer("engine")
-        .mayNotBeAccessedByAnyLayer()
-        .whereLayer("features")
-        .mayOnlyBeAccessedByLayers("engine")
-        .whereLayer("decision")
-        .mayOnlyBeAccessedByLayers("features", "engine")
         .allowEmptyShould(true);
   }
 
@@ -285,22 +262,6 @@ public final class Layering {
     @Override
     public boolean test(JavaClass type) {
       return type.getBaseComponentType().isPrimitive();
-    }
-  }
-
-  private static final class Feature extends DescribedPredicate<JavaClass> {
-    private final DescribedPredicate<JavaClass> core = resideInAPackage(CORE);
-    private final DescribedPredicate<JavaClass> others =
-        resideInAnyPackage(
-            "dev.waggle..core.state..", "dev.waggle..core.decision..", "dev.waggle..core.engine..");
-
-    Feature() {
-      super("are features of the core");
-    }
-
-    @Override
-    public boolean test(JavaClass type) {
-      return core.test(type) && !others.test(type);
     }
   }
 

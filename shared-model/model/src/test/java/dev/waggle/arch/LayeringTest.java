@@ -52,11 +52,6 @@ class LayeringTest {
   }
 
   @Test
-  void state_that_knows_who_decides_over_it_is_found() {
-    bites(Layering.coreIsLayered(), "upwards", "KnowsTheScheduler");
-  }
-
-  @Test
   void an_adapter_that_knows_another_is_found() {
     bites(Layering.adaptersDoNotKnowEachOther(), "neighbour", "KnowsTheGate");
   }

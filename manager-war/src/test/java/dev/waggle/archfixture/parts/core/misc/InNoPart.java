@@ -1,0 +1,4 @@
+package dev.waggle.archfixture.parts.core.misc;
+
+/** Planted: a package beside the parts. */
+record InNoPart() {}

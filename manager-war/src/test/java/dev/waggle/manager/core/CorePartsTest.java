@@ -1,0 +1,100 @@
+package dev.waggle.manager.core;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static dev.waggle.arch.Verdict.bites;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.lang.ArchRule;
+import dev.waggle.arch.Verdict;
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.Command;
+import dev.waggle.manager.core.state.decision.Decider;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Enforces the picture of the core's parts in {@code docs/design/overview.md}. */
+class CorePartsTest {
+  private static final JavaClasses CORE = Verdict.production("dev.waggle.manager.core");
+
+  /** Each part, with the parts that it may use. */
+  private static final Map<String, String> USES =
+      Map.of(
+          "state",
+          "",
+          "deciders",
+          "state",
+          "agents",
+          "state deciders",
+          "membership",
+          "state deciders agents",
+          "commands",
+          "state deciders agents membership",
+          "reading",
+          "state deciders agents membership",
+          "leader",
+          "state deciders agents membership reading");
+
+  private static final ArchRule ALL_IS_IN_A_PART =
+      classes().should().resideInAnyPackage(packages(USES.keySet().stream()));
+
+  private static final ArchRule NO_STRAY_DECIDER =
+      noClasses()
+          .that()
+          .resideInAnyPackage(packages(Stream.of("commands", "reading")))
+          .should()
+          .beAssignableTo(Decider.class);
+
+  /** Forecasts and past states are built on drafts that are never committed. */
+  private static final ArchRule READING_WRITES_NOTHING =
+      noClasses()
+          .that()
+          .resideInAPackage("..core.reading..")
+          .and()
+          .resideOutsideOfPackages("..forecast", "..rewind")
+          .should()
+          .dependOnClassesThat()
+          .belongToAnyOf(Draft.class, Command.class);
+
+  private static String[] packages(Stream<String> parts) {
+    return parts.map(part -> "dev.waggle..core." + part + "..").toArray(String[]::new);
+  }
+
+  private static ArchRule keepsItsDirection(String part) {
+    List<String> allowed = List.of((part + " " + USES.get(part)).split(" ", -1));
+    return noClasses()
+        .that()
+        .resideInAnyPackage(packages(Stream.of(part)))
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            packages(USES.keySet().stream().filter(other -> !allowed.contains(other))));
+  }
+
+  @Test
+  void each_class_is_in_a_part() {
+    ALL_IS_IN_A_PART.check(CORE);
+    bites(ALL_IS_IN_A_PART, "parts", "InNoPart");
+  }
+
+  @Test
+  void a_part_uses_only_parts_below_it() {
+    USES.keySet().forEach(part -> keepsItsDirection(part).check(CORE));
+    bites(keepsItsDirection("deciders"), "parts", "DecidesByAView");
+    bites(keepsItsDirection("commands"), "parts", "CommandsByAView");
+  }
+
+  @Test
+  void commands_and_reading_hold_no_decider() {
+    NO_STRAY_DECIDER.check(CORE);
+    bites(NO_STRAY_DECIDER, "parts", "RunsUnasked");
+  }
+
+  @Test
+  void reading_writes_nothing() {
+    READING_WRITES_NOTHING.check(CORE);
+    bites(READING_WRITES_NOTHING, "parts", "ChangesTheDraft");
+  }
+}
