@@ -9,7 +9,7 @@ import jakarta.servlet.ServletContext;
 import java.util.function.BooleanSupplier;
 import org.eclipse.microprofile.config.Config;
 
-/** The node from the start of its application to the stop, on its own server or a shared one. */
+/** Starts and stops the node with its application, on its own server or a shared one. */
 final class Deployment implements AutoCloseable {
   private final ManagerNode node;
   private final ServerStart opening;
@@ -21,9 +21,9 @@ final class Deployment implements AutoCloseable {
   }
 
   /**
-   * Takes the data directory at once, and opens the node when the server is ready.
+   * Locks the data directory at once, and opens the node when the server is ready.
    *
-   * @throws RuntimeException whose message is one line for people
+   * @throws RuntimeException with a one-line message for the operator
    */
   static Deployment start(Config settings, ServletContext servlets) {
     if (!Hosting.shared()) {

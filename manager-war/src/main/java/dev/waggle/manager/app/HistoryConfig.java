@@ -59,7 +59,7 @@ final class HistoryConfig {
   private static Optional<String> password(Config config) {
     Optional<String> file = text(config, "waggle.history.password.file");
     if (file.isEmpty()) {
-      // From the sources themselves: Config would take a "${" in it for an expression.
+      // Read the sources directly: Config would expand a "${" in the password.
       return StreamSupport.stream(config.getConfigSources().spliterator(), false)
           .map(source -> source.getValue("waggle.history.password"))
           .filter(Objects::nonNull)

@@ -15,9 +15,10 @@ import org.eclipse.microprofile.config.Config;
  * The settings of a node, read once at start-up and checked before anything is opened. The names
  * are those of {@code bin/waggle node}'s options: {@code waggle.raft.port} is {@code --raft-port}.
  *
- * @param listen {@code ADDR:PORT} of the cluster port if given; it wins over what init and join ask
+ * @param listen {@code ADDR:PORT} of the cluster port if given; overrides the address that init and
+ *     join request
  * @param raftPort if given; else the cluster port + 1
- * @param advertise what others are told, if given
+ * @param advertise the address advertised to other nodes, if given
  * @param engineSocket the engine's unix socket; empty on the process runtime
  * @param join {@code TOKEN@ADDR:PORT} to join at start
  * @param moved the data directory was moved to this machine on purpose
@@ -74,9 +75,9 @@ public record ManagerConfig(
   }
 
   /**
-   * The join that {@code --join TOKEN@ADDR:PORT} asks for, as a client would ask for it.
+   * Converts {@code --join TOKEN@ADDR:PORT} into an API join request.
    *
-   * @throws IllegalArgumentException when it has another form; the token is not repeated
+   * @throws IllegalArgumentException if the value is malformed; the message omits the token
    */
   Optional<SwarmJoinRequest> joinRequest() {
     return join.map(

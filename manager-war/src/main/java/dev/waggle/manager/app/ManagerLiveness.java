@@ -7,7 +7,7 @@ import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 import org.eclipse.microprofile.health.Liveness;
 
-/** The liveness check in MicroProfile Health. A shared server leaves it out, too. */
+/** The liveness check in MicroProfile Health. It is not deployed on a shared server. */
 @Liveness
 @Dependent
 public class ManagerLiveness implements HealthCheck {

@@ -51,7 +51,7 @@ import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
-/** All of a node that lives as long as its process: directory, gate, lifecycle. */
+/** The parts of a node that last as long as its process: data directory, gate and lifecycle. */
 final class ManagerNode implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerNode.class.getName());
   private final ManagerConfig config;
@@ -67,11 +67,11 @@ final class ManagerNode implements AutoCloseable {
   private final List<DataSearcher> searchers;
 
   /**
-   * Makes the parts; opens nothing and begins no thread yet.
+   * Creates the parts, without opening ports or starting threads.
    *
-   * @param server where the server behind the gate answers
-   * @param steps told of each step of a change
-   * @param clock says which certificates are valid
+   * @param server the application server behind the gate
+   * @param steps notified of each step of a membership change
+   * @param clock used to check the validity of certificates
    */
   ManagerNode(
       ManagerConfig config,
@@ -131,9 +131,9 @@ final class ManagerNode implements AutoCloseable {
   }
 
   /**
-   * Takes the data directory and makes the parts; opens nothing and begins no thread yet.
+   * Locks the data directory and creates the parts, without opening ports or starting threads.
    *
-   * @throws RuntimeException whose message is one line for people
+   * @throws RuntimeException with a one-line message for the operator
    */
   static ManagerNode start(Config settings, LocalServer server) {
     ManagerConfig config = ManagerConfig.from(settings, hostname());
@@ -166,7 +166,7 @@ final class ManagerNode implements AutoCloseable {
     }
   }
 
-  /** Takes up the membership, and opens the local socket once the application answers. */
+  /** Resumes the stored membership, and opens the local socket once the application answers. */
   void open() {
     config.metrics().map(Addressing::socketAddress).ifPresent(gate::openMetrics);
     membership.start();
@@ -245,7 +245,7 @@ final class ManagerNode implements AutoCloseable {
     return history;
   }
 
-  /** A caller as the gate names it, with this node where that says which user is meant. */
+  /** Appends this node's id to a local user: a uid is meaningful only on its machine. */
   String onThisNode(String actor) {
     boolean elsewhere = actor.contains("@") || !actor.startsWith("uid ");
     return elsewhere
@@ -279,8 +279,8 @@ final class ManagerNode implements AutoCloseable {
   }
 
   /**
-   * Listeners closed first, then leadership handed over, then the log closed and the rest of the
-   * history written, then the directory left.
+   * The order matters: closes the listeners, hands over leadership, closes the log, flushes the
+   * history, and unlocks the data directory.
    */
   @Override
   public void close() {
@@ -289,7 +289,7 @@ final class ManagerNode implements AutoCloseable {
       console.port().close();
       gate.close();
     } finally {
-      // A shared server lives on, and the log must not. Its classes may be unreadable by now.
+      // Close the log even if classes can no longer be loaded: a shared server keeps running.
       closeState();
     }
   }

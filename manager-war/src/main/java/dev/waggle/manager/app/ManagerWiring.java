@@ -47,7 +47,7 @@ import org.eclipse.microprofile.config.ConfigProvider;
 public class ManagerWiring {
   private volatile Optional<Deployment> deployment = Optional.empty();
 
-  /** At once, and before the agent's: only this one takes a data directory. */
+  /** Starts the node eagerly, before the agent: the manager locks the data directory for both. */
   void start(@Observes @Initialized(ApplicationScoped.class) ServletContext servlets) {
     deployment =
         Optional.of(StartUp.orExit(() -> Deployment.start(ConfigProvider.getConfig(), servlets)));
@@ -79,10 +79,7 @@ public class ManagerWiring {
     return node().lifecycle();
   }
 
-  /**
-   * One for each request, whose header names it, which counts its writes, and whose caller is noted
-   * with its changes.
-   */
+  /** Request-scoped, because it holds the request's id, its caller and its count of writes. */
   @Produces
   @RequestScoped
   Proposals proposals(HttpServletRequest request) {
@@ -96,7 +93,6 @@ public class ManagerWiring {
         index -> request.setAttribute(EngineHeaders.SHOWN_INDEX, index));
   }
 
-  /** One for each request. */
   @Produces
   @RequestScoped
   ConsoleLogins consoleLogins(HttpServletRequest request) {

@@ -26,16 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** The collector of what monitoring gets from the parts of a node. Shared by all threads. */
+/** Collects health checks and metrics from the parts of a node. Thread-safe. */
 final class NodeMonitor implements Monitor {
   /** Well below the 10 s that Prometheus waits for a scrape. */
   private static final Duration AGENT = Duration.ofSeconds(3);
 
   private final Supplier<ManagerNode> node;
 
-  /**
-   * @param node not called before the first check: the server wants its beans before the start
-   */
+  /** Takes a supplier because the server creates its beans before the node starts. */
   NodeMonitor(Supplier<ManagerNode> node) {
     this.node = node;
   }

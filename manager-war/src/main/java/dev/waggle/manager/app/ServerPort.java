@@ -6,13 +6,12 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * The loopback port of the node's own server: what {@code waggle.http.port} says, else what Payara
- * Micro tells. By reflection, so that the application needs no class of Payara's.
+ * The loopback port of the node's own server: {@code waggle.http.port}, or else Payara Micro's HTTP
+ * port. Uses reflection, so that the application does not depend on Payara.
  */
 final class ServerPort implements LocalServer {
   private volatile Optional<Integer> found = Optional.empty();
 
-  /** Looked for until it is found; it is the same as long as the process lives. */
   @Override
   public int port() {
     Optional<Integer> known = found;

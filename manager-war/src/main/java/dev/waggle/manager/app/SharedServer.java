@@ -54,10 +54,9 @@ final class SharedServer implements LocalServer {
   }
 
   /**
-   * The node's share of the heap: what {@code waggle.heap} says, else half, and never more than
-   * there is.
+   * Returns the node's share of the heap: {@code waggle.heap}, by default half, at most all.
    *
-   * @throws IllegalArgumentException if the setting is no size, or too small
+   * @throws IllegalArgumentException if the setting is not a size, or too small
    */
   static long heap(Optional<String> setting, long whole) {
     if (setting.isEmpty()) {
@@ -75,7 +74,7 @@ final class SharedServer implements LocalServer {
     return Math.min((long) bytes, whole);
   }
 
-  /** Whether the server's port is open. If that takes long, the log says once what to set. */
+  /** Returns whether the server's port is open. After a long wait, logs once what to set. */
   boolean listens() {
     List<Listener> own = OwnListeners.now();
     found =
@@ -95,7 +94,7 @@ final class SharedServer implements LocalServer {
     return found.isPresent();
   }
 
-  /** A listener that the server has opened again counts from the next call on. */
+  /** If the server has reopened the port, this call returns false and the next one true. */
   @Override
   public boolean holdsPort() {
     if (found.filter(Listener::isOpen).isPresent()) {

@@ -15,7 +15,7 @@ final class StartUp {
 
   private StartUp() {}
 
-  /** The started part; a failure is told in one line and ends the JVM if it is to. */
+  /** Returns the result of {@code start}. Passes a failure to {@link #fail} and rethrows it. */
   static <T> T orExit(Supplier<T> start) {
     try {
       return start.get();
@@ -25,9 +25,7 @@ final class StartUp {
     }
   }
 
-  /**
-   * Tells why the node cannot go on, and ends the JVM if {@code waggle.exit.on.failure} says so.
-   */
+  /** Logs the failure, and halts the JVM if {@code waggle.exit.on.failure} is set. */
   static void fail(Throwable cause) {
     LOG.log(Level.ERROR, "cannot start: " + line(cause));
     LOG.log(Level.DEBUG, "stack trace of the failure", cause);

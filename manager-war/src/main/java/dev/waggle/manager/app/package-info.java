@@ -1,7 +1,4 @@
-/**
- * The composition root: settings, and what lives as long as the process. Nothing imports this
- * package.
- */
+/** The composition root: settings and process-wide objects. Nothing imports this package. */
 @NullMarked
 package dev.waggle.manager.app;
 

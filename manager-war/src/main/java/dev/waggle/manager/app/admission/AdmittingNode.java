@@ -19,21 +19,21 @@ public interface AdmittingNode {
 
   ExternalCaWatch externalCa();
 
-  /** Says which certificates are valid. */
+  /** Returns the clock for checking the validity of certificates. */
   InstantSource clock();
 
-  /** Empty while its ports are closed. */
+  /** Returns the node's identity; empty while its ports are closed. */
   Optional<NodeIdentity> identity();
 
   Optional<NodeCredentials> credentials();
 
-  /** The certificate on disk, as both sides of this node's connections use it. */
+  /** Returns the TLS context of the certificate on disk, for client and server connections. */
   ReloadableTls heldTls();
 
   boolean isOwn(X509Certificate presented);
 
   IssuedCertificates issued(Node node);
 
-  /** What it answers when it is asked for its epoch. */
+  /** Returns this manager's answer to a query for its epoch. */
   ManagerLife life(NodeIdentity self, Optional<NodeId> asking);
 }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Tells whether the swarm's external CAs work for this manager, before a node needs them. */
+/** Probes the swarm's external CAs from this manager, to find faults before a node needs them. */
 public final class ExternalCaWatch {
   private static final Duration PERIOD = Duration.ofSeconds(30);
   private static final Duration CLOCKS_DIFFER = Duration.ofMinutes(5);
@@ -34,7 +34,7 @@ public final class ExternalCaWatch {
     return signer;
   }
 
-  /** Begins a probe if one is due, and does not wait for it. One thread calls it. */
+  /** Starts a background probe if one is due. Not thread-safe. */
   public void poll() {
     Optional<Cluster> swarm = cluster.get();
     Optional<ExternalRoot> root = swarm.flatMap(ExternalRoot::ofNodes);
@@ -50,7 +50,7 @@ public final class ExternalCaWatch {
     }
   }
 
-  /** Whether no node can get a certificate now. */
+  /** Returns whether all external CAs are unavailable, so no node can get a certificate. */
   public boolean isAway() {
     return root().filter(signer::isAway).isPresent();
   }
@@ -60,7 +60,7 @@ public final class ExternalCaWatch {
     return root().isPresent() && !own.isValidAt(isAway() ? now.plus(CLOCKS_DIFFER) : now);
   }
 
-  /** For {@code docker info}, and so for the doctor. */
+  /** Returns the warnings for {@code docker info} and {@code waggle doctor}. */
   public List<String> warnings() {
     String effect =
         isAway() ? "Joins, renewals and role changes wait for it" : "Another one signs meanwhile";

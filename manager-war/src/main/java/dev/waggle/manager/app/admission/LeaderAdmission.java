@@ -51,10 +51,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Admits nodes, on the leader; its seats are {@link LeaderSeats}, its certificates {@link
- * LeaderCertificates}.
- */
+/** Admits nodes on the leader, using {@link LeaderSeats} and {@link LeaderCertificates}. */
 public final class LeaderAdmission implements Admission {
   private static final Logger LOG = System.getLogger(LeaderAdmission.class.getName());
   private static final long EXPIRY_CHECK_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -74,7 +71,7 @@ public final class LeaderAdmission implements Admission {
 
   @Override
   public RootAnswer root() {
-    // The state first: in a rotation the tokens name the next root before this node's files do.
+    // Prefer the state: in a CA rotation the join tokens have the new root before the files do.
     return new RootAnswer(
         runtime
             .current()
@@ -144,7 +141,7 @@ public final class LeaderAdmission implements Admission {
         admitted.raftId().map(seated -> LockSetting.of(cluster)));
   }
 
-  /** A manager that the others do not reach would stay in the list of nodes, and never be one. */
+  /** Rejects an unreachable manager, which would stay listed but never become a voter. */
   private static void requireReached(List<String> addresses, JoinRequest request) {
     for (String address : addresses) {
       request
@@ -153,7 +150,7 @@ public final class LeaderAdmission implements Admission {
     }
   }
 
-  /** A request that timed out may still be carried out, beside the one that repeats it. */
+  /** Admits the node at most once: a timed-out request may still run alongside its retry. */
   private Command<Admitted> once(NewNode joining, Predicate<X509Certificate> hasItsKey) {
     return (draft, context) ->
         askedBefore(draft.state(), hasItsKey, joining.role())
@@ -163,7 +160,7 @@ public final class LeaderAdmission implements Admission {
             : Verdict.refused(Rejection.unavailable("this node has just been admitted: try again"));
   }
 
-  /** The node that the same machine was admitted as, when it did not hear the answer. */
+  /** Finds the node already admitted with this key, in case the first response was lost. */
   private Optional<NodeId> askedBefore(
       ClusterState state, Predicate<X509Certificate> hasItsKey, Role role) {
     return state.nodes().stream()
@@ -177,7 +174,7 @@ public final class LeaderAdmission implements Admission {
     return new NodeId(LeaderContext.randomId());
   }
 
-  /** A host that the joiner left out is the one that it comes from. */
+  /** Completes an address that has no host with the source address of the connection. */
   private static String reachedAt(Optional<String> asked, String peer) {
     String text = asked.orElse("");
     return text.startsWith(":") ? (peer.contains(":") ? "[" + peer + "]" : peer) + text : text;
@@ -202,7 +199,7 @@ public final class LeaderAdmission implements Admission {
         OptionalLong.of(node.bookkeeping().demotedEpoch().orElse(0)));
   }
 
-  /** Once an hour the leader notes whose certificate has expired. One thread calls it. */
+  /** On the leader, records hourly which nodes' certificates have expired. Not thread-safe. */
   public void noteExpired() {
     long now = System.nanoTime();
     if (runtime.current().thisNodeLeads() && now - checkedNanos >= EXPIRY_CHECK_NANOS) {
@@ -259,7 +256,7 @@ public final class LeaderAdmission implements Admission {
                 listeners.raftAddr()));
   }
 
-  /** It is stored, shown, and sent to every node. */
+  /** Validates an address before it is stored, shown, and sent to every node. */
   private static void requireAddress(String text) {
     if (HostAndPort.parse(text).filter(HostAndPort::isWellFormed).isEmpty()) {
       throw new RejectedException(

@@ -30,7 +30,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Signs the nodes' certificates, on the leader, and keeps in the state which they have. */
+/** Signs node certificates on the leader, and records them in the cluster state. */
 final class LeaderCertificates {
   private final CurrentManager current;
   private final InstantSource clock;
@@ -65,17 +65,17 @@ final class LeaderCertificates {
   }
 
   /**
-   * The next certificate of a node, with the role that it has now.
+   * Issues a node's next certificate, with its current role.
    *
-   * @param isOwn whether a certificate is the leader's own, which counts even if it is not listed
+   * @param isOwn whether a certificate is the leader's own, which is accepted even if not listed
    * @return PEM text
-   * @throws RejectedException if the present one is not listed, or ended too long ago
+   * @throws RejectedException if the current certificate is not listed, or expired too long ago
    */
   String renew(
       ClusterState state, Node node, RenewRequest request, Predicate<X509Certificate> isOwn) {
     Optional<X509Certificate> held =
         request.held().map(IssuedCertificates::of).flatMap(IssuedCertificates::newest);
-    // The note is of the listed certificate. After a restore the node may hold a newer one.
+    // The recorded expiry is the listed certificate's. After a restore a node may have a newer one.
     boolean valid = held.filter(one -> NodeCertificate.isValidAt(one, clock.instant())).isPresent();
     if (!valid && LateRenewal.isOver(state, node)) {
       throw new RejectedException(
@@ -86,7 +86,7 @@ final class LeaderCertificates {
                   + " expired too long ago to be renewed: the node must leave the swarm and join it again"));
     }
     if (state.cluster().flatMap(ExternalRoot::ofNodes).isPresent() && !external.isAway()) {
-      // Paid first, or a node could have the CA sign without limit.
+      // Charge the write budget first, or a node could make the CA sign without limit.
       current.submitFor(
           node.id(), WriteBudget.Cost.RENEWAL, (draft, context) -> Verdict.accepted(node.id()));
     }
@@ -99,7 +99,7 @@ final class LeaderCertificates {
     return next;
   }
 
-  /** One command, so that two renewals of a node cannot drop each other's keys. */
+  /** Lists the new certificate atomically, so concurrent renewals keep each other's keys. */
   static Command<NodeId> listing(
       NodeId id,
       String next,
@@ -122,11 +122,7 @@ final class LeaderCertificates {
     };
   }
 
-  /**
-   * Writes down whose certificate has ended; to be called now and then.
-   *
-   * @param issued a node's certificates, parsed
-   */
+  /** Records which nodes' certificates have expired. Called periodically. */
   void noteEnds(Function<Node, IssuedCertificates> issued) {
     ClusterState state = current.stale();
     Instant now = clock.instant();

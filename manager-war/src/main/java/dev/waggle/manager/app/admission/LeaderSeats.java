@@ -28,13 +28,13 @@ final class LeaderSeats {
     this.current = current;
   }
 
-  /** Those that vote now; one that is still being admitted is not among them. */
+  /** Returns the current voters, without managers that are still being admitted. */
   List<RaftSeat.Voter> votersNow(Roster roster) {
     List<String> voting = group().status().voters();
     return roster.voters().stream().filter(voter -> voting.contains(voter.raftId())).toList();
   }
 
-  /** Makes a manager that holds the log a voter. */
+  /** Promotes a manager to voter once it has copied the log. */
   void take(NodeId manager) {
     String raftId = raftId(node(current.read(), manager));
     if (!group().status().seated().contains(raftId)) {
@@ -43,8 +43,8 @@ final class LeaderSeats {
   }
 
   /**
-   * Another seat for a manager that lost its own. Out with the old raft id first: a kill in between
-   * leaves none behind that votes.
+   * Gives a new raft id to a manager that lost its seat. Removes the old id first, so that a crash
+   * in between leaves no orphaned voter.
    */
   RaftSeat readmit(NodeId manager) {
     Optional<String> lost = node(current.read(), manager).bookkeeping().raftId();

@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * The node certificates that this manager's state lists. A valid certificate counts only with a
- * listed key, and a node may renew with a listed one even after it has expired. The state counts
+ * The node certificates that this manager's state lists. A valid certificate is accepted only with
+ * a listed key, and a node may renew with a listed one even after it has expired. The state is used
  * from the first applied entry on: managers that were all down until their certificates expired
  * must elect a leader with those certificates before any can be renewed. Thread-safe.
  */
@@ -35,13 +35,13 @@ public final class ListedCertificates {
   /** Each heartbeat is checked, so a node's text is parsed only when it has changed. */
   private final Map<NodeId, IssuedCertificates> parsed = new ConcurrentHashMap<>();
 
-  /** The same for the subject of a certificate, as long as a connection shows it. */
+  /** Caches the node id of each certificate for as long as a connection references it. */
   private final Map<X509Certificate, Optional<NodeId>> subjects =
       Collections.synchronizedMap(new WeakHashMap<>());
 
   private final Set<Runnable> removalListeners = ConcurrentHashMap.newKeySet();
 
-  /** Each ping asks. Replaced when an answer may differ. */
+  /** Cached because every ping is checked. Reset when the nodes or the cluster change. */
   private volatile Map<X509Certificate, Listing> listings = noListings();
 
   private static Map<X509Certificate, Listing> noListings() {
@@ -54,7 +54,7 @@ public final class ListedCertificates {
     return () -> removalListeners.remove(listener);
   }
 
-  /** The newest state; an empty one on a worker. */
+  /** Updates the listing from the newest state, which is empty on a worker. */
   @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
   public synchronized void told(ClusterState state) {
     ClusterState before = told;
@@ -73,11 +73,11 @@ public final class ListedCertificates {
   }
 
   /**
-   * What a certificate is worth to this manager. Where its own is not valid either, its clock may
-   * be wrong: as long as that lasts the state decides alone, for a leader that refused all nodes
-   * would take them for dead.
+   * Classifies a peer's certificate. If this manager's own certificate is invalid too, its clock
+   * may be wrong. It then accepts every listed key, because a leader that refused all nodes would
+   * mark them Down.
    *
-   * @param ownIsValid whether this manager's own certificate is, by the same clock
+   * @param ownIsValid whether this manager's own certificate is valid by the same clock
    */
   public Certificates.Worth worth(X509Certificate shown, Instant now, BooleanSupplier ownIsValid) {
     if (NodeCertificate.isValidAt(shown, now)) {
@@ -89,7 +89,7 @@ public final class ListedCertificates {
         : worth;
   }
 
-  /** While the external CA is away, a certificate that it would have renewed still counts. */
+  /** While the external CA is down, also accepts expired certificates that are renewable. */
   public Certificates.Worth worthWithoutCa(X509Certificate shown, Instant now) {
     ClusterState state = told;
     return worth(
@@ -98,14 +98,14 @@ public final class ListedCertificates {
         () -> node(state, shown).filter(node -> LateRenewal.isOver(state, node)).isPresent());
   }
 
-  /** What an expired certificate is worth: a renewal, if it was one of its node's last. */
+  /** Classifies an expired certificate: it is renewable only if its key is still listed. */
   public Certificates.Worth worth(X509Certificate ended) {
     return node(told, ended).filter(node -> issued(node).include(ended.getPublicKey())).isPresent()
         ? Certificates.Worth.ENDED
         : Certificates.Worth.FORGOTTEN;
   }
 
-  /** Whether this key is one of the last of that node, and the node is a manager now. */
+  /** Returns whether the peer is a manager and the key is listed for it. */
   public boolean areOfManager(Identity peer, PublicKey key) {
     return told.nodes()
         .get(peer.nodeId())
@@ -113,7 +113,7 @@ public final class ListedCertificates {
         .isPresent();
   }
 
-  /** All are listed as long as there is no swarm in the state: on a worker, or a new learner. */
+  /** Looks up a certificate. Without a state (worker, new learner), all count as listed. */
   public Listing listing(X509Certificate shown) {
     return listings.computeIfAbsent(shown, this::lookUp);
   }
@@ -129,8 +129,8 @@ public final class ListedCertificates {
   }
 
   /**
-   * Whether the Raft port is closed to that key. Without a leader this manager's state may be of
-   * any age, and the next leader's key newer than it. So only a key that is older is refused then.
+   * Returns whether the Raft port refuses the key. Without a leader, this manager's state may be
+   * too old to list the next leader's key, so only keys known to be replaced are refused.
    */
   public boolean keepsOutOfLog(X509Certificate shown, boolean leaderKnown) {
     return leaderKnown
@@ -138,7 +138,7 @@ public final class ListedCertificates {
         : node(told, shown).filter(node -> issued(node).haveReplaced(shown)).isPresent();
   }
 
-  /** Whether the node, as that state has it, may present the certificate. */
+  /** Returns whether the state allows the node to present the certificate. */
   static boolean counts(
       ClusterState state, Node node, IssuedCertificates issued, X509Certificate shown) {
     return issued.include(shown.getPublicKey())
@@ -146,8 +146,8 @@ public final class ListedCertificates {
   }
 
   /**
-   * Whether the node can hold no other key. A swarm that was recreated from a backup has missed
-   * renewals, and the oldest version stored no key of a node that missed the answer.
+   * Returns whether all keys of the node are listed. A swarm restored from a backup has missed
+   * renewals, and the oldest release did not keep the key of a node whose response was lost.
    */
   private static boolean isComplete(ClusterState state, Node node, IssuedCertificates issued) {
     long epoch = state.cluster().map(swarm -> swarm.bookkeeping().epoch()).orElse(0L);

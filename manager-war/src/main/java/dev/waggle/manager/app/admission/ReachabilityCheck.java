@@ -49,7 +49,7 @@ public final class ReachabilityCheck implements AutoCloseable {
   /**
    * Opens both listeners.
    *
-   * @param raft missed only by a manager, which is told by who cannot reach it
+   * @param raft may fail to open: only a manager needs it, and the leader then rejects the join
    * @throws RejectedException if this machine cannot listen at the cluster port
    */
   public static ReachabilityCheck open(
@@ -80,7 +80,7 @@ public final class ReachabilityCheck implements AutoCloseable {
     return greeter;
   }
 
-  /** Says that at one listener. */
+  /** Opens a single listener that sends the given greeting. */
   public static ReachabilityCheck saying(String greeting, InetSocketAddress at) throws IOException {
     ReachabilityCheck greeter = new ReachabilityCheck(greeting);
     greeter.open(at);
@@ -118,7 +118,7 @@ public final class ReachabilityCheck implements AutoCloseable {
   }
 
   /**
-   * Returns if the machine greets at that address.
+   * Checks that the joining machine sends the expected greeting at the address.
    *
    * @param at host and port
    * @param patienceMillis how long the machine waits for the answer to its join
@@ -160,7 +160,7 @@ public final class ReachabilityCheck implements AutoCloseable {
     }
   }
 
-  /** Never zero, which a socket takes for no limit. */
+  /** Never returns zero, which disables a socket's timeout. */
   private static int millisUntil(long deadline) {
     return (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()));
   }
@@ -182,7 +182,7 @@ public final class ReachabilityCheck implements AutoCloseable {
         LOG.log(Level.DEBUG, "cannot close a listener: {0}", e.getMessage());
       }
     }
-    // The port is free only when its thread has come back from accepting.
+    // The port is free only after its thread has returned from accept().
     threads.forEach(thread -> Threads.end(END, thread));
   }
 }

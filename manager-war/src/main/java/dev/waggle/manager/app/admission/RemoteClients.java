@@ -44,14 +44,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** What this manager does for clients on other machines. Shared by all threads. */
+/** Issues and checks the certificates of API clients on other machines. Thread-safe. */
 public final class RemoteClients implements Clients, ClientIssuer {
   private static final Logger LOG = System.getLogger(RemoteClients.class.getName());
 
-  /** One is in use for each address of this machine. */
+  /** Bounds the cache. Each address of this machine needs one TLS context. */
   private static final int MOST_CONTEXTS = 16;
 
-  /** Longer than an election, which must end no stream. */
+  /** How long the state may be stale. Longer than an election, so that streams survive one. */
   private static final Duration UNINFORMED = Duration.ofSeconds(10);
 
   private final CurrentManager manager;
@@ -99,7 +99,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
             .map(end -> ClientCommands.atMost(request, Duration.between(clock.instant(), end)))
             .orElse(request);
     proposals.submit(ClientCommands.add(granted, RemoteClient.digest(key.getEncoded())));
-    // This also tells the other managers of the commit, before the client can come to them.
+    // The read also propagates the commit to the other managers before the client contacts them.
     ClusterState state = proposals.read();
     Cluster cluster = state.cluster().orElseThrow(RemoteClients::changed);
     RemoteClient client =
@@ -127,7 +127,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
       CaOrder order =
           CaOrder.client(
               request.certificateRequest().orElse(""), key, request.name(), cluster.id());
-      // A host that the CA refuses would cost all clients the managers' certificates.
+      // Try the hosts first: if the CA refuses one, managers get no certificate for any client.
       Identity self = own.get().orElseThrow(RemoteClients::changed).identity();
       external.sign(
           signers,
@@ -145,7 +145,7 @@ public final class RemoteClients implements Clients, ClientIssuer {
     }
   }
 
-  /** Asks an external CA for what clients will want to see, before they come. Does not block. */
+  /** Prefetches this manager's server certificate from the external CA. Does not block. */
   public void prepare() {
     manager
         .known()
@@ -213,11 +213,9 @@ public final class RemoteClients implements Clients, ClientIssuer {
         .flatMap(listener -> contexts.computeIfAbsent(listener, this::context));
   }
 
-  /**
-   * This manager's certificate for the console, with its own names and these; empty on a worker.
-   */
+  /** Returns the console's certificate, with {@code further} as extra names; empty on a worker. */
   public Optional<ClusterPortTls> named(List<String> further) {
-    // The first call may begin a fetch, and the console's link names what the browser will see.
+    // Await a fetch that this call starts: the login link must describe the final certificate.
     namedNow(further).ifPresent(any -> fetched.await());
     return namedNow(further);
   }

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** This node's part in backups. The content of a backup is a snapshot, as the log stores it. */
+/** Takes and restores backups on this node. A backup contains a Raft snapshot. */
 public final class Backups implements BackupService, AutoCloseable {
   private static final Logger LOG = System.getLogger(Backups.class.getName());
 
@@ -44,7 +44,7 @@ public final class Backups implements BackupService, AutoCloseable {
   private final Upload upload = new Upload(Runtime.getRuntime().maxMemory() / HEAP_SHARE);
   private volatile List<String> warnings = List.of();
 
-  /** The owner of this node's membership. */
+  /** Makes this node the manager of a restored swarm. */
   public interface Restorer {
     /** Refuses if this node is in a swarm. */
     void requireEmpty();
@@ -59,7 +59,7 @@ public final class Backups implements BackupService, AutoCloseable {
     this.rejoin = rejoin;
   }
 
-  /** What {@code docker info} says of restores, as of the last poll. */
+  /** Returns the restore warnings for {@code docker info}, as of the last poll. */
   public List<String> warnings() {
     return warnings;
   }
@@ -128,7 +128,7 @@ public final class Backups implements BackupService, AutoCloseable {
   }
 
   /**
-   * The state in a file of any format so far.
+   * Decrypts and decodes a backup file of any released format.
    *
    * @throws RejectedException if it cannot be restored
    */
@@ -164,7 +164,7 @@ public final class Backups implements BackupService, AutoCloseable {
     rejoin.rejoin(request);
   }
 
-  /** To be called every few seconds. Throws nothing: it would not be called again. */
+  /** Called every few seconds. Never throws, because that would cancel the schedule. */
   public void poll() {
     upload.expire(System.nanoTime());
     try {

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is left of a backup's swarm, as its nodes tell it before the restore writes anything. */
+/** Finds out which nodes of a backup's swarm still run, before the restore writes anything. */
 public final class OldSwarm {
   private static final int CONNECT_MILLIS = 2_000;
 
@@ -50,7 +50,7 @@ public final class OldSwarm {
             .toList();
   }
 
-  /** Workers, too: one may have been promoted after the backup. */
+  /** Includes workers, because one may have been promoted after the backup. */
   private List<ManagerAddress> unanswered() {
     Stream<ManagerAddress> listed = nodes.keySet().stream().flatMap(OldSwarm::address);
     Set<NodeId> alive = alive();
@@ -95,7 +95,7 @@ public final class OldSwarm {
         .or(
             () ->
                 managers.stream()
-                    // An older version tells nothing of its log.
+                    // Older versions do not report their last log index.
                     .filter(one -> one.life().lastIndex() > 0 || one.life().led().isEmpty())
                     .findFirst()
                     .map(
@@ -140,12 +140,12 @@ public final class OldSwarm {
                     + ". Stop all its managers, or use --force if you are sure that none runs");
   }
 
-  /** The nodes whose port is open, and that have not answered; a locked one cannot. */
+  /** Returns the nodes that accept connections but did not answer, such as locked managers. */
   public List<ManagerAddress> listening() {
     return listening;
   }
 
-  /** The epochs that nodes have told. */
+  /** Returns the epochs that the nodes reported. */
   public List<Long> epochs() {
     return Stream.concat(
             answers().map(Followed::epoch), managers.stream().map(one -> one.life().count()))

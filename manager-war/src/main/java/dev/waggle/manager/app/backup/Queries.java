@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Queries to many machines at once. Its threads end with the call. */
+/** Queries many machines in parallel. The threads end when the call returns. */
 final class Queries {
   private static final int THREADS = 64;
 
@@ -74,7 +74,7 @@ final class Queries {
         .toList();
   }
 
-  /** A query at the address that the node advertised, then at that of its last session. */
+  /** Tries the node's advertised address, then the address of its last session. */
   static <V> V ofNode(Node node, Query<String, V> query) throws IOException, InterruptedException {
     Optional<String> advertised = node.bookkeeping().clusterAddr().filter(addr -> !addr.isEmpty());
     Optional<String> seen =

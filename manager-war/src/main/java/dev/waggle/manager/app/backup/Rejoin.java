@@ -34,8 +34,8 @@ import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
 /**
- * Any node's side of a restore. It tells whom it follows, and asks the managers what {@link
- * RejoinRule} needs to know.
+ * Moves this node to a restored swarm, or back. Reports which managers the node follows, and
+ * queries them for the inputs of {@link RejoinRule}.
  */
 public final class Rejoin implements AutoCloseable {
   private static final Logger LOG = System.getLogger(Rejoin.class.getName());
@@ -71,7 +71,7 @@ public final class Rejoin implements AutoCloseable {
     return new Followed(highest, managers, pollManagers(self, managers, Long.MAX_VALUE).led());
   }
 
-  /** A restored manager calls. */
+  /** Handles a restored manager's call to rejoin. */
   void follow(Followed.Call call) {
     NodeIdentity self = self();
     RestoredManager restored = restoredAt(self, call.addr(), false);
@@ -102,7 +102,7 @@ public final class Rejoin implements AutoCloseable {
     }
   }
 
-  /** Asks them all at once. */
+  /** Queries the managers in parallel. */
   private Sighting pollManagers(NodeIdentity self, List<ManagerAddress> managers, long belowEpoch) {
     LongPredicate counts = files.rule(self.nodeId()).countsBelow(belowEpoch);
     RestoreClient client = new RestoreClient(owner.tls());
@@ -124,7 +124,7 @@ public final class Rejoin implements AutoCloseable {
     }
   }
 
-  /** The agent lowers its fence, and then the identity takes the earlier epoch. */
+  /** Returns to the original swarm: lowers the agent's fence, then the identity's epoch. */
   private void goBack(NodeIdentity self, String address) {
     Answered earlier = managerAt(address);
     ManagerLife life = earlier.life();
@@ -136,7 +136,7 @@ public final class Rejoin implements AutoCloseable {
     if (life.removed()) {
       throw conflict(EpochRule.REMOVED);
     }
-    if (!life.led().orElse(true)) { // an older version does not tell
+    if (!life.led().orElse(true)) { // older versions do not report it
       throw conflict(
           "manager "
               + address
@@ -159,7 +159,7 @@ public final class Rejoin implements AutoCloseable {
             .orElse("");
     WayBack back = new WayBack(life.count(), earlier.manager());
     files.apply(self.nodeId(), rule -> rule.refuse(wrong, from, Optional.of(back), Instant.now()));
-    // While its agent follows the restore, the node would renew its way into that epoch again.
+    // While the agent follows the restored swarm, a renewal would raise the epoch again.
     files.awaitEpochBelow(wrong);
     NodeIdentity next = self.withEpoch(life.epoch()).withManagers(List.of(earlier.manager()));
     if (self.seat().isEmpty()) {
@@ -191,8 +191,8 @@ public final class Rejoin implements AutoCloseable {
   }
 
   /**
-   * Checks an accepted call again: it may have met an election or a restart, and the caller may
-   * never call again. Does not block.
+   * Rechecks an accepted call in the background. The old swarm may only have been electing or
+   * restarting at the time, and the restored manager may never call again.
    */
   void poll() {
     Optional<NodeIdentity> self = home.identity();

@@ -28,7 +28,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What a node keeps on its disk about restores. Thread-safe. */
+/** Reads and writes a node's files about restores. Thread-safe. */
 final class RejoinFiles {
   private static final Logger LOG = System.getLogger(RejoinFiles.class.getName());
   private static final Duration AGENT_TURNS = Duration.ofSeconds(20);
@@ -76,7 +76,7 @@ final class RejoinFiles {
     return RestoreFiles.refused(data, self);
   }
 
-  /** By when the agent last heard the leader of its epoch; no, if that is not known. */
+  /** Judges by the last leader contact whether the old swarm ran on after the restore. */
   Outlived outlived(NodeId self, Followed.Call call) {
     Instant now = Instant.now();
     return LastLeader.file(data)
@@ -90,7 +90,7 @@ final class RejoinFiles {
     return new RejoinRule(heldEpoch(), called(self), refused(self));
   }
 
-  /** Returns whether that has settled the call. Throws if it is rejected. */
+  /** Returns whether the local files alone decide the call. Throws if it is rejected. */
   synchronized boolean screen(RestoredManager restored, Outlived outlived) {
     Optional<Decision> settled = rule(restored.node()).screen(restored, outlived, Instant.now());
     settled.ifPresent(this::perform);

@@ -32,16 +32,16 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The calls by which the leader of a restored swarm tells its address to the nodes, which know only
- * the old managers. They end for good when an old manager says that it has a leader. A worker's
- * word for that is checked, or one worker could keep all others from rejoining.
+ * Sends the address of a restored swarm's leader to the nodes, which know only the old managers.
+ * The calls stop permanently once an old manager reports a leader. A worker's claim of such a
+ * leader is verified, or one worker could keep all others from rejoining.
  */
 public final class RestoreCalls implements AutoCloseable {
   private static final Logger LOG = System.getLogger(RestoreCalls.class.getName());
   private static final long AWAITED_SECONDS = 5;
   private static final long DOWN_SECONDS = 30;
 
-  /** Of the managers that refusing nodes name, so many are asked. */
+  /** Limits how many of the managers named by refusing nodes are queried. */
   private static final int MOST_NAMED = 32;
 
   private final CurrentManager current;
@@ -91,7 +91,7 @@ public final class RestoreCalls implements AutoCloseable {
     news.accept(list(node));
   }
 
-  /** What nodes have answered holds only for the epoch that has called them. */
+  /** Returns the current epoch's list. Replies to the calls of earlier epochs are dropped. */
   private CallList list(NodeIdentity node) {
     lists.keySet().retainAll(Set.of(node.epoch()));
     return lists.computeIfAbsent(node.epoch(), any -> new CallList());
@@ -133,7 +133,7 @@ public final class RestoreCalls implements AutoCloseable {
         .limit(MOST_NAMED);
   }
 
-  /** Returns those that have refused. */
+  /** Calls the nodes, and returns those that refused. */
   private List<Node> call(RestoreClient client, NodeIdentity node, List<Node> nodes) {
     Instant restoredAt = restoredAt();
     long age = Duration.between(restoredAt, Instant.now()).toSeconds();
@@ -164,7 +164,7 @@ public final class RestoreCalls implements AutoCloseable {
     return refusing;
   }
 
-  /** A restore that was killed before it noted its time counts from now. */
+  /** Returns the time of the restore. If a crash left it unrecorded, records the current time. */
   private Instant restoredAt() {
     Optional<Instant> restoredAt =
         CallList.restoration(current.stale()).flatMap(Cluster.Restoration::restoredAt);

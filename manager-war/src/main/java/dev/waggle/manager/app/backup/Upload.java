@@ -49,7 +49,7 @@ final class Upload {
     touchedNanos = nowNanos;
   }
 
-  /** What has arrived; it is not kept here any longer. */
+  /** Returns the received bytes and resets the upload. */
   synchronized ByteBuffer take() {
     if (file.position() == 0) {
       throw refused("no backup was sent to this node: use waggle restore FILE");

@@ -1,4 +1,4 @@
-/** Taking a backup, and what a restore asks of other machines. */
+/** Takes backups, and coordinates a restore with the other nodes. */
 @NullMarked
 package dev.waggle.manager.app.backup;
 

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The certificate that the console's listener shows. Confined to whoever holds the port's lock. */
+/** The console's TLS certificate. Guarded by the lock of {@link ConsolePort}. */
 public final class ConsoleCertificate {
-  /** The certificate of the swarm's CA that was last shown. It holds no secret. */
+  /** Stores the console's last certificate from the swarm's CA. The file holds no secret. */
   static final String FILE = "console.crt";
 
   private final ConsoleOptions options;
@@ -26,7 +26,7 @@ public final class ConsoleCertificate {
   /**
    * Reads the operator's files at once, so that a wrong one stops the node's start.
    *
-   * @param ofSwarm the manager's certificate with its own names and these; empty on a worker
+   * @param ofSwarm returns the manager's certificate with the given extra names; empty on a worker
    * @throws IllegalArgumentException if the files cannot be used
    */
   public ConsoleCertificate(
@@ -46,9 +46,9 @@ public final class ConsoleCertificate {
   }
 
   /**
-   * Follows a change of the files or of the manager's certificate.
+   * Reloads the certificate if the files or the manager's certificate have changed.
    *
-   * @throws IllegalArgumentException if the new one cannot be used; the one before stays
+   * @throws IllegalArgumentException if the new certificate is unusable; the old one stays in use
    */
   void refresh() {
     if (options.own().isPresent()) {

@@ -26,9 +26,7 @@ import java.util.stream.Stream;
 
 /** The console's listener, which is open only while there is a link or a session. Thread-safe. */
 public final class ConsolePort implements AutoCloseable {
-  /**
-   * The cluster port, the port that the console got beside it, and the sessions that it refuses.
-   */
+  /** Stores the cluster port, the port chosen for the console, and the distrusted sessions. */
   static final String FILE = "console.port";
 
   private static final Logger LOG = System.getLogger(ConsolePort.class.getName());
@@ -37,14 +35,10 @@ public final class ConsolePort implements AutoCloseable {
   private static final int HIGHEST_PORT = 65_535;
   private static final String LOOPBACK = "127.0.0.1";
 
-  /** It stays open for so many polls after the last session, so that the page gets its 401. */
+  /** Polls to wait after the last session has ended, so that an open page still gets its 401. */
   static final int POLLS_TO_CLOSE = 10;
 
-  /**
-   * Where it listens.
-   *
-   * @param fingerprint of its certificate; empty without TLS
-   */
+  /** The listener's address, and its certificate's fingerprint if it uses TLS. */
   record Listening(InetSocketAddress address, Optional<String> fingerprint) {}
 
   private final ConsoleOptions options;
@@ -59,7 +53,6 @@ public final class ConsolePort implements AutoCloseable {
   private String trouble = "";
   private boolean closed;
 
-  /** Opens nothing and begins no thread yet. */
   public ConsolePort(
       ConsoleOptions options,
       Path directory,
@@ -73,7 +66,7 @@ public final class ConsolePort implements AutoCloseable {
     this.certificate = certificate;
   }
 
-  /** Follows the sessions from now on. The server must answer already. */
+  /** Starts watching the sessions. The application server must already be serving. */
   public synchronized void start() {
     if (!closed) {
       thread.start();
@@ -85,9 +78,7 @@ public final class ConsolePort implements AutoCloseable {
     thread.wake();
   }
 
-  /**
-   * Returns whether there is nothing to watch: sessions and certificates expire without an event.
-   */
+  /** Returns whether polling can pause. Sessions and certificates expire without an event. */
   synchronized boolean poll() {
     kept.retry();
     try {
@@ -142,7 +133,7 @@ public final class ConsolePort implements AutoCloseable {
             Addressing.socketAddress(listen), Optional.of(() -> tls.orElseThrow().context()));
   }
 
-  /** The port of last time comes first: a page that is open knows no other, nor does its key. */
+  /** Prefers the previous port: an open page and its stored key are tied to that origin. */
   private InetSocketAddress openOnLoopback() {
     sessions.pageKeys().portWasFree();
     int cluster = gate.get().clusterAddress().orElseThrow(ConsolePort::notReady).getPort();
@@ -174,7 +165,7 @@ public final class ConsolePort implements AutoCloseable {
             .formatted(first, first + PORTS_TRIED - 1, LOOPBACK));
   }
 
-  /** A page that is open keeps sending both halves of its session to whoever has the port. */
+  /** Open pages keep sending their cookie and key to whichever program has taken the port. */
   private Set<String> distrustOpenSessions(int port) {
     Set<String> open =
         sessions
@@ -195,7 +186,7 @@ public final class ConsolePort implements AutoCloseable {
     return open;
   }
 
-  /** A node on this machine may be stopped now, and needs its ports back. */
+  /** Returns the ports to avoid: a stopped node on this machine will need its ports again. */
   private Set<Integer> portsOfNodes() {
     return sessions.state().stream()
         .flatMap(state -> state.nodes().stream())

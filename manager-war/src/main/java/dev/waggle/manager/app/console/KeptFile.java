@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * A small file that lets an open page find the console unchanged after a restart. Losing it costs a
- * reload, so it is not fsynced, and its readers accept any content. Confined to whoever holds the
- * port's lock.
+ * reload, so it is not fsynced, and its readers accept any content. Guarded by the lock of {@link
+ * ConsolePort}.
  */
 final class KeptFile {
   private static final Logger LOG = System.getLogger(KeptFile.class.getName());
@@ -32,7 +32,7 @@ final class KeptFile {
     }
   }
 
-  /** If that fails, the file keeps its former content until {@link #retry} succeeds. */
+  /** On failure, the file keeps its former content until {@link #retry} succeeds. */
   void write(String text) {
     if (!read().equals(Optional.of(text))) {
       save(text);

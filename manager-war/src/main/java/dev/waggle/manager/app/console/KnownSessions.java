@@ -25,14 +25,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The valid links and sessions that this manager knows, without a quorum: those in its own copy of
- * the state, and the local ones in its memory. Thread-safe; no call blocks.
+ * The valid login links and console sessions that this manager knows, without a quorum: those in
+ * its own copy of the state, and the local ones in its memory. Thread-safe; no call blocks.
  */
 public final class KnownSessions implements People {
   private static final Logger LOG = System.getLogger(KnownSessions.class.getName());
   private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** A session in memory. It counts only in the swarm in which it was made. */
+  /** A session kept only in memory. It is valid only in the swarm in which it was created. */
   private record Local(ConsoleSession session, Optional<ClusterId> swarm) {}
 
   private final Supplier<Optional<ClusterState>> state;
@@ -103,7 +103,7 @@ public final class KnownSessions implements People {
     return link;
   }
 
-  /** Opens a local link; empty if it is gone, or somebody else was first. */
+  /** Redeems a local link; empty if it is gone or already used. */
   synchronized Optional<ConsoleSession> openLocal(ConsoleSessionId id, String proofHash) {
     Local link = local.get(id);
     if (link == null || link.session().isOpened()) {
@@ -166,7 +166,7 @@ public final class KnownSessions implements People {
         .isPresent();
   }
 
-  /** Logs one refusal in ten seconds, because a stranger can cause any number. */
+  /** Logs at most one refusal in ten seconds, so unauthenticated clients cannot flood the log. */
   @Override
   public void refused(String what) {
     long count = refusals.incrementAndGet();

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** The way of a {@link SessionChange} to the leader, which may be this manager. Thread-safe. */
+/** Submits a {@link SessionChange} to the leader, which may be this manager. Thread-safe. */
 public final class LeaderStore implements Consumer<SessionChange> {
   /** Longer than an election. */
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -89,7 +89,7 @@ public final class LeaderStore implements Consumer<SessionChange> {
     }
   }
 
-  /** The leader's refusal, of the kind that it had there. */
+  /** Converts the leader's error response back into a rejection. */
   static Rejection refusal(int status, byte[] body) {
     if (status >= 500) {
       return Undecided.DEADLINE;

@@ -1,9 +1,9 @@
 package dev.waggle.manager.app.console;
 
 /**
- * Ties the key of a page to the plain listener that served it. While that port was free, another
- * user of the machine may have taken it and got both halves of the session. The session's hash
- * covers the whole key, so nobody can take the listener's name off. Thread-safe.
+ * Ties a page's session key to the plain HTTP listener that served it. While that port was free,
+ * another local user may have bound it and captured the cookie and the key. The session's hash
+ * covers the whole key, so the listener's suffix cannot be stripped. Thread-safe.
  */
 final class PageKeys {
   private static final String SEPARATOR = ".";

@@ -35,11 +35,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Logins at the manager that serves the console. It makes the secrets of links and sessions, and
- * has the leader store their hashes. One for each request.
+ * Handles console logins. Generates the secrets of login links and sessions, and has the leader
+ * store their hashes. One instance serves one request.
  */
 public final class Reception implements ConsoleLogins {
-  /** For a committed change to reach this manager's state. */
+  /** How long to wait for a committed change to be applied on this manager. */
   private static final Duration TO_APPLY = Duration.ofSeconds(5);
 
   private static final Duration PAUSE = Duration.ofMillis(5);
@@ -47,11 +47,11 @@ public final class Reception implements ConsoleLogins {
       "This link is view-only, and works on this manager until it stops, because ";
 
   /**
-   * What all requests share.
+   * The dependencies that all requests share.
    *
    * @param leader stores a change, or throws {@link RejectedException}
    * @param state as this manager has applied it; throws on a node that is no manager
-   * @param self what this node is in its swarm
+   * @param self this node's membership status
    */
   public record Parts(
       KnownSessions sessions,
@@ -76,10 +76,10 @@ public final class Reception implements ConsoleLogins {
     LinkTerms terms = LinkTerms.of(request).orThrow();
     LocalSwarm self = parts.self().get();
     requireNoWorker(self);
-    // Before the leader is asked: an older one does not know the request.
+    // Check locally first: a leader of an older version does not know the request.
     Optional<Rejection> older =
         Features.refusal(parts.state().get(), Feature.CONSOLE_SESSIONS, nodeId());
-    // Before anything is stored: a port that is taken must leave no link behind.
+    // Open the port first, so that a failure to bind leaves no link behind.
     parts.port().open();
     try {
       if (older.isPresent()) {
@@ -92,7 +92,7 @@ public final class Reception implements ConsoleLogins {
     } catch (RejectedException e) {
       String why =
           whyLocal(e.rejection()).filter(any -> asker.session().isEmpty()).orElseThrow(() -> e);
-      // With a code of its own, since the leader may yet store the first link.
+      // Use a new code, since the leader may still store the first link.
       String code = secrets.code();
       return grant(
           sessions.addLocal(secrets.id(), terms, Secrets.hash(code), asker.actor()),
@@ -129,7 +129,7 @@ public final class Reception implements ConsoleLogins {
   private LinkGrant grant(ConsoleSession link, String code, Optional<String> warning) {
     ConsolePort.Listening listening = parts.port().open();
     InetSocketAddress bound = listening.address();
-    // A browser keeps what another user served on the port. A new origin has none of that.
+    // Use a new origin: the browser may have cached what another user served on this port.
     String site =
         listening.fingerprint().isPresent()
             ? "https://" + host(bound)
@@ -158,7 +158,7 @@ public final class Reception implements ConsoleLogins {
   @Override
   public Opened open(SignIn request) {
     String codeHash = Secrets.hash(request.code());
-    // Checked here first, so that a stranger's guesses cost the leader nothing.
+    // Check locally first, so that unauthenticated guesses cost the leader nothing.
     ConsoleSession link =
         sessions
             .all()
@@ -185,7 +185,7 @@ public final class Reception implements ConsoleLogins {
         summary(session).withKey(Optional.of(key)), setCookie(cookie, session, secure));
   }
 
-  /** Named after this node: cookies know no ports, and a host may run several nodes. */
+  /** The cookie is named after this node: cookies ignore ports, and nodes may share a host. */
   private String setCookie(String value, ConsoleSession session, boolean secure) {
     return (secure ? People.SECURE_COOKIE : People.COOKIE)
         + nodeId()
@@ -238,7 +238,7 @@ public final class Reception implements ConsoleLogins {
     new SessionEnding(parts, asker).endAll();
   }
 
-  /** The caller's next request is checked against this manager's state, so that must be there. */
+  /** Waits until the change is applied locally, where the caller's next request is checked. */
   private ConsoleSession applied(ConsoleSessionId id, Predicate<ConsoleSession> done) {
     await(() -> sessions.find(id).filter(done).isPresent());
     return sessions

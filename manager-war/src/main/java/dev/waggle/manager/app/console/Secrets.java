@@ -16,19 +16,19 @@ final class Secrets {
 
   private final SecureRandom random = new SecureRandom();
 
-  /** 160 bits, in eight groups of four letters. */
+  /** Returns a login code of 160 bits, in eight groups of four characters. */
   String code() {
     return Stream.generate(() -> text(CODE_LETTERS, 4)).limit(8).collect(Collectors.joining("-"));
   }
 
-  /** A cookie or a key: 256 bits. */
+  /** Returns 256 random bits, for a session's cookie or its key. */
   String half() {
     byte[] bytes = new byte[32];
     random.nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);
   }
 
-  /** A name that nobody can know beforehand: 62 bits. */
+  /** Returns an unpredictable name of 62 bits. */
   String name() {
     return text(ID_LETTERS, 12);
   }
@@ -46,8 +46,8 @@ final class Secrets {
   }
 
   /**
-   * A plain SHA-256, since no value can be guessed. Hashes may be compared with {@code equals}: the
-   * time that takes tells nothing about the value.
+   * Returns an unsalted SHA-256, which suffices for random secrets. Hashes may be compared with
+   * {@code equals}: the timing reveals nothing about the secret.
    */
   static String hash(String secret) {
     return RemoteClient.digest(secret.getBytes(StandardCharsets.UTF_8));

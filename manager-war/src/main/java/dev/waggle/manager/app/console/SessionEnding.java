@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** One request to end sessions, at the manager that serves it. */
 final class SessionEnding {
-  /** An older leader lets a session make new links until its own turn has come. */
+  /** An older leader ends sessions one by one, so the rest can create links in the meantime. */
   private static final int ROUNDS = 3;
 
   private final Reception.Parts parts;
@@ -66,9 +66,9 @@ final class SessionEnding {
                 + " if it was stolen, run \"waggle console end all\"");
   }
 
-  /** An older leader ends only the session that is named. */
+  /** Ends the derived sessions one by one, because an older leader does not cascade. */
   private void endEach(Supplier<List<ConsoleSessionId>> left) {
-    // The leader has just accepted the asker, whose session may be among those that ended.
+    // The leader has just authorized the caller, whose own session may have ended since.
     Asker accepted = new Asker(asker.actor(), Optional.empty());
     List<ConsoleSessionId> ids = left.get();
     for (int round = 0; round < ROUNDS && !ids.isEmpty(); round++) {
@@ -91,7 +91,7 @@ final class SessionEnding {
   void endAll() {
     sessions.endLocal(any -> true);
     ClusterState before = parts.state().get();
-    // A swarm of an older format has none, and its leader may not know the request.
+    // A swarm of an older format has no sessions, and its leader may not know the request.
     if (Features.isEnabled(before, Feature.CONSOLE_SESSIONS)) {
       parts.leader().accept(new SessionChange.End(Optional.empty(), asker));
     }

@@ -1,4 +1,4 @@
-/** What a manager does for the console: its sessions, and when its port is open. */
+/** The console's logins, sessions and listener. */
 @NullMarked
 package dev.waggle.manager.app.console;
 

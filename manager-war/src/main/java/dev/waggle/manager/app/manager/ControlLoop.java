@@ -50,8 +50,8 @@ import java.util.function.LongSupplier;
 
 /**
  * The one thread on which a manager decides. Calls come from any thread and become events; after
- * each batch of events the {@link Leader} takes a turn, which this thread carries out. The queue is
- * bounded by its callers: request threads, each with one event, and the log.
+ * each batch of events the {@link Leader} runs once (a turn), and this thread carries out the
+ * result. The queue is bounded by its callers: request threads, each with one event, and the log.
  */
 final class ControlLoop implements AutoCloseable {
 
@@ -59,23 +59,23 @@ final class ControlLoop implements AutoCloseable {
   private static final long MAX_WAIT_MILLIS = 1_000;
   private static final int BATCH = 1_024;
 
-  /** In a large swarm, where waking up for each heartbeat would cost more than reading it. */
+  /** Batches heartbeats in a large swarm, where a wake-up costs more than reading one. */
   private static final long BEATS_READ_EVERY_MILLIS = 50;
 
-  /** What failed may fail again until another manager leads: not thousands of times a second. */
+  /** The pause after a fault, which may recur until another manager leads. */
   private static final long AFTER_FAULT_MILLIS = 100;
 
-  /** What is known of the other managers; no call blocks. */
+  /** Access to the other managers. No call blocks. */
   interface Peers {
-    /** Managers whose part of the log answers. */
+    /** Returns the managers that are reachable over Raft. */
     Set<NodeId> heardByLog();
 
-    /** Managers that are short of disk space, if the others are no quorum. */
+    /** Returns the managers that are short of disk space, unless the rest form a quorum. */
     default List<NodeId> fullDisks() {
       return List.of();
     }
 
-    /** Asks all managers, this one first, whether machines answer; results come on any thread. */
+    /** Probes machines from all managers, this one first. Results arrive on any thread. */
     void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result);
   }
 
@@ -90,7 +90,7 @@ final class ControlLoop implements AutoCloseable {
 
   private final UnreadBeats unreadBeats = new UnreadBeats(); // guarded by itself
 
-  /** Whether a turn is on its way for the news in those. */
+  /** Whether a turn is already scheduled to process the unread heartbeats. */
   private final AtomicBoolean readsSoon = new AtomicBoolean();
 
   private final Thread thread;
@@ -107,19 +107,12 @@ final class ControlLoop implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * A loop that begins with {@link #start}.
-   *
-   * @param stepDown told why this node should not lead any more
+   * @param stepDown called with the reason when this node should give up leadership
    */
   ControlLoop(NodeId self, ProposalLog log, Consumer<String> stepDown, Peers peers) {
     this(self, log, stepDown, peers, System::nanoTime);
   }
 
-  /**
-   * The same, by another clock.
-   *
-   * @param nanoTime a monotonic clock in nanoseconds
-   */
   ControlLoop(
       NodeId self, ProposalLog log, Consumer<String> stepDown, Peers peers, LongSupplier nanoTime) {
     this.self = self;
@@ -150,18 +143,18 @@ final class ControlLoop implements AutoCloseable {
     events.add(event);
   }
 
-  /** How nodes are to be shown where that differs from what is written; as of the last turn. */
+  /** Returns the nodes' live statuses that differ from the stored ones, as of the last turn. */
   SortedMap<NodeId, ShownStatus> shown() {
     return shown;
   }
 
-  /** As of the last turn. The figures expire also while a turn hangs. */
+  /** Returns resource usage as of the last turn. The figures expire even if a turn hangs. */
   Figures usage() {
     Figures last = usage;
     return last.at(last.nowMillis() + sinceLastTurn().toMillis());
   }
 
-  /** With the cluster time of the last turn, which an idle log does not tell; for any thread. */
+  /** Returns a context with the last turn's cluster time, which is newer than an idle log's. */
   LeaderContext lastTurn() {
     return LeaderContext.now(lastTurnMillis, self);
   }
@@ -185,7 +178,7 @@ final class ControlLoop implements AutoCloseable {
     return failedProposals.get();
   }
 
-  /** An entry was applied here, in the order of the log. */
+  /** Called for each applied entry, in log order. */
   void applied(Applied entry) {
     post(
         () -> {
@@ -194,7 +187,7 @@ final class ControlLoop implements AutoCloseable {
         });
   }
 
-  /** The state came from elsewhere than an entry. */
+  /** Called when the state was replaced by a snapshot. */
   void restored(ClusterState state) {
     post(
         () -> {
@@ -203,12 +196,12 @@ final class ControlLoop implements AutoCloseable {
         });
   }
 
-  /** This node leads, and an entry of the term is applied here. */
+  /** Called when this node leads and has applied an entry of its term. */
   void leading(long term) {
     post(() -> leader.leading(term, clock.millis()));
   }
 
-  /** This node does not lead any more; the streams are closed. */
+  /** Called when this node no longer leads. Closes the agents' streams. */
   void following() {
     post(leader::following);
   }
@@ -239,8 +232,8 @@ final class ControlLoop implements AutoCloseable {
   }
 
   /**
-   * In a large swarm it is answered at once. A round may take seconds there, and each agent whose
-   * heartbeat timed out would dial anew. An agent without a session learns that from its stream.
+   * Handles a heartbeat. In a large swarm it is acknowledged at once: a round may take seconds, and
+   * agents would time out and reconnect. An agent then learns of a lost session from its stream.
    */
   void heartbeat(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {
@@ -250,13 +243,13 @@ final class ControlLoop implements AutoCloseable {
     } else {
       post(
           () -> {
-            readBeats(); // they came before
+            readBeats(); // keep the order of arrival
             answer.accept(leader.heartbeat(node, session, beat, clock.millis()));
           });
     }
   }
 
-  /** Keeps a heartbeat for the next turn. Only one with news causes a turn. */
+  /** Queues a heartbeat for the next turn, and schedules that turn if it reports a change. */
   void note(NodeId node, SessionId session, Heartbeat beat, boolean hasNews) {
     synchronized (unreadBeats) {
       unreadBeats.add(node, session, beat, processMillis());
@@ -279,7 +272,7 @@ final class ControlLoop implements AutoCloseable {
       } catch (InterruptedException e) {
         return;
       } catch (RuntimeException | Error fault) {
-        // An error, too: a leader whose thread is gone would lead on and decide nothing.
+        // Catch errors too: a leader without this thread would stay leader and decide nothing.
         LOG.log(Level.ERROR, "the leader's control loop failed", fault);
         againAtMillis = clock.millis() + AFTER_FAULT_MILLIS;
         stepDown.accept("the leader's control loop failed: " + fault);
@@ -352,7 +345,7 @@ final class ControlLoop implements AutoCloseable {
     leader.proposalDone(number, outcome);
   }
 
-  /** Ends the thread and the streams; what waits is never answered by it again. */
+  /** Stops the thread and closes the streams. Pending requests are never answered. */
   @Override
   public void close() {
     closed = true;

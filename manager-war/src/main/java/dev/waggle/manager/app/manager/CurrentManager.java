@@ -53,8 +53,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * This node as a manager. Answers come from the part that is open now; without one a caller gets
- * Docker's words about why. Shared by all threads.
+ * Delegates to the running {@link ManagerRuntime}. While there is none, requests are rejected with
+ * Docker's message for the node's state. Thread-safe.
  */
 public final class CurrentManager
     implements RequestProposals.Manager,
@@ -83,7 +83,7 @@ public final class CurrentManager
     leadershipChanged();
   }
 
-  /** For the lifecycle; empty while the log is closed. */
+  /** Returns the lifecycle's view of the Raft log; empty while the log is closed. */
   public Optional<OpenLog> openLog() {
     return part.map(RunningLog::new);
   }
@@ -100,22 +100,22 @@ public final class CurrentManager
     return part.map(ManagerRuntime::state);
   }
 
-  /** Who votes and how far the log is; empty on a worker. */
+  /** Returns the Raft group; empty on a worker. */
   public Optional<RaftGroup> group() {
     return part.map(ManagerRuntime::group);
   }
 
-  /** How the log is, for monitoring; empty on a worker. */
+  /** Returns the Raft log's health, for monitoring; empty on a worker. */
   public Optional<LogCondition> condition() {
     return part.map(ManagerRuntime::condition);
   }
 
-  /** How the managers were found a moment ago, for {@link #whyNoLeader}. */
+  /** Stores the latest survey of the managers, for {@link #whyNoLeader}. */
   public void surveyed(List<Leaderless.Voter> managers) {
     part.ifPresent(open -> open.surveyed(managers));
   }
 
-  /** The voters that the state seats may have changed. */
+  /** Triggers a reconciliation of the Raft voters with the managers in the state. */
   public void checkRoles() {
     part.ifPresent(ManagerRuntime::checkRoles);
   }
@@ -125,7 +125,7 @@ public final class CurrentManager
     sessionsListener = listener;
   }
 
-  /** The console's sessions in the state may have changed. */
+  /** Called when the console's sessions may have changed. */
   public void sessionsChanged() {
     sessionsListener.run();
   }
@@ -135,12 +135,12 @@ public final class CurrentManager
     stateListener = listener;
   }
 
-  /** An entry was applied, or the leader may have changed. */
+  /** Called when an entry was applied, or the leader may have changed. */
   public void stateChanged() {
     stateListener.run();
   }
 
-  /** The leader may have changed. */
+  /** Called when the leader may have changed. */
   public void leadershipChanged() {
     CompletableFuture<Void> told = nextChange;
     nextChange = new CompletableFuture<>();
@@ -159,20 +159,20 @@ public final class CurrentManager
     return decide(command, forwarded);
   }
 
-  /** A command that a node asks for, within its budget of writes. */
+  /** Submits a command on behalf of a node, and charges the node's write budget. */
   public <R> R submitFor(NodeId node, WriteBudget.Cost cost, Command<R> command) {
     requireNotForcing();
     return await(manager().control().submitFor(node, cost, command)).orThrow();
   }
 
-  /** A forced new cluster may still be undone, with all that it has written. */
+  /** Rejects writes during --force-new-cluster, because a rollback would lose them. */
   private void requireNotForcing() {
     if (status.get().state() instanceof LocalNodeState.Forcing) {
       throw new RejectedException(Undecided.NO_LEADER);
     }
   }
 
-  /** The first entry of an epoch, which is written while the node is still forcing. */
+  /** Submits an epoch's first command, which is allowed during --force-new-cluster. */
   public <R> R begin(Command<R> command) {
     return decide(command, Optional.empty());
   }
@@ -277,7 +277,7 @@ public final class CurrentManager
     return part.filter(open -> FormerManagers.include(open.state(), new NodeId(nodeId))).isEmpty();
   }
 
-  /** Whether the log is closed to that node, which shows a manager's certificate. */
+  /** Returns whether the Raft port refuses the node despite its manager certificate. */
   public boolean keepsOutOfLog(NodeId node) {
     return part.filter(
             open ->
@@ -290,7 +290,7 @@ public final class CurrentManager
     return part.map(open -> open.control().usage()).orElse(Figures.NONE);
   }
 
-  /** None unless this manager leads. */
+  /** Returns no metrics unless this manager leads. */
   public List<Metric> usageMetrics() {
     return part.filter(any -> thisNodeLeads())
         .map(open -> UsageMetrics.of(open.state(), open.control().usage()))
@@ -313,7 +313,7 @@ public final class CurrentManager
                         id -> open.clusterAddress(id).map(addr -> new ManagerAddress(id, addr))));
   }
 
-  /** A manager's own agent comes over loopback: the node is where others reach its manager. */
+  /** A manager's own agent connects over loopback, so the advertised address is used for it. */
   @Override
   public void open(Hello hello, String address, Consumer<Verdict<ManagerMessage>> answer) {
     String from =
@@ -328,7 +328,7 @@ public final class CurrentManager
             () -> answer.accept(Verdict.refused(Undecided.NO_LEADER)));
   }
 
-  /** Takes a node's heartbeat. A manager that does not lead has no session with it. */
+  /** Handles a node's heartbeat. Only the leader has sessions. */
   @Override
   public void take(
       NodeId node, SessionId session, Heartbeat beat, Consumer<Dispatcher.Heard> answer) {

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class DataSearcher implements AutoCloseable {
   private static final Logger LOG = System.getLogger(DataSearcher.class.getName());
 
-  /** The state of a busy swarm changes all the time. */
+  /** The minimum pause between searches, since a busy swarm's state changes constantly. */
   private static final long PAUSE_MILLIS = 200;
 
   private final Supplier<Optional<ClusterState>> leading;
@@ -54,7 +54,7 @@ public final class DataSearcher implements AutoCloseable {
     this.period = period;
   }
 
-  /** One of each kind, so that no task waits while a silent node is asked about its pins. */
+  /** Creates two searchers, so that checking pins on a slow node delays no waiting task. */
   public static List<DataSearcher> of(CurrentManager manager, NodeDisks disks) {
     Supplier<Optional<ClusterState>> leading =
         () -> manager.known().filter(any -> manager.thisNodeLeads());
@@ -96,7 +96,7 @@ public final class DataSearcher implements AutoCloseable {
     }
   }
 
-  /** A new question is asked at once, and the same one again only after the period. */
+  /** Runs a new search at once, and repeats an unchanged one only after the period. */
   void search() {
     if (System.nanoTime() - dueNanos >= 0) {
       last = Optional.empty();
@@ -116,7 +116,7 @@ public final class DataSearcher implements AutoCloseable {
   private void ask(DataSearch search) {
     Inventory found = disks.ask(search.nodes(), search.query());
     dueNanos = System.nanoTime() + period.toNanos();
-    // A close cuts the wait short, and says nothing about the nodes.
+    // Closing interrupts the query, so its result is incomplete.
     leading
         .get()
         .filter(any -> !closed)

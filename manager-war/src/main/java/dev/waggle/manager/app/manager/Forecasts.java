@@ -73,7 +73,7 @@ public final class Forecasts implements Forecaster {
     return status == null || status.state() == NodeState.READY;
   }
 
-  /** A busy machine makes a plan slower, not shorter; where the JVM cannot tell, elapsed time. */
+  /** Returns CPU time, so that load does not truncate a plan. Falls back to elapsed time. */
   private static long processorNanos() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long used = threads.isCurrentThreadCpuTimeSupported() ? threads.getCurrentThreadCpuTime() : -1;

@@ -7,7 +7,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.function.Supplier;
 
-/** Stamps one round: its cluster time, the wall clock for show, fresh identities. */
+/** The real {@link DecisionContext} of one round: cluster time, wall clock and random ids. */
 public record LeaderContext(
     long clusterMillis, Instant wallClock, Supplier<String> ids, NodeId self)
     implements DecisionContext {

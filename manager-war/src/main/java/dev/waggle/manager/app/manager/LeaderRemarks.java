@@ -23,8 +23,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 
 /**
- * What only the leader knows of nodes, such as that an engine does not answer, for the views of a
- * manager that follows it. The leader is asked once a second, as long as somebody reads views.
+ * Caches on a follower the node statuses that only the leader knows, such as an unresponsive
+ * engine. Polls the leader once a second while console views are being read.
  */
 final class LeaderRemarks {
   private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -34,7 +34,7 @@ final class LeaderRemarks {
   /** A leader that hangs must not hold up the views: they are needed most then. */
   private static final Duration FIRST_WAIT = Duration.ofMillis(300);
 
-  /** Asks a leader; empty if it does not tell. Blocks. */
+  /** Queries a leader, and blocks. The result is empty if the query fails. */
   interface Asking {
     Optional<Map<NodeId, ShownStatus>> ask(ManagerAddress leader);
   }
@@ -44,7 +44,7 @@ final class LeaderRemarks {
   private final Asking asking;
   private final LongSupplier nanos;
 
-  /** Its thread ends by itself when nobody asks. */
+  /** The thread exits when idle. */
   private final Executor thread =
       new ThreadPoolExecutor(
           0,
@@ -80,14 +80,14 @@ final class LeaderRemarks {
     };
   }
 
-  /** What this leader told last; nothing if it is of an older version, or has been silent long. */
+  /** Returns the leader's last answer; empty if it has expired or the leader is too old. */
   Map<NodeId, ShownStatus> of(ManagerAddress leader) {
     Optional<CompletableFuture<?>> asked = askIfDue(leader);
     if (asked.isPresent() && valid(leader).isEmpty()) {
       try {
         asked.get().get(FIRST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
       } catch (ExecutionException | TimeoutException e) {
-        // The nodes are shown as they are written until it answers.
+        // Show the stored statuses until the leader answers.
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

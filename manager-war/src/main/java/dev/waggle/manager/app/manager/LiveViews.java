@@ -18,7 +18,7 @@ import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.Optional;
 
-/** The views of this manager's own state, computed once for all who ask at one index. */
+/** The console's views of this manager's state, computed once per log index and shared. */
 public final class LiveViews implements ViewSource {
   private final CurrentManager current;
   private final LeaderRemarks remarks;

@@ -31,19 +31,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Asks from this manager and from all others whether a machine answers. No thread waits for a
- * machine that is off, so many of them delay no other's answer. Bounded: what does not fit gives no
- * result, and is asked again with the next beat.
+ * Probes machines from this manager and from all others. Probes do not block, so dead machines do
+ * not delay other results. The queues are bounded: an excess probe is dropped, and the leader
+ * requests it again.
  */
 public final class MachineProbes implements AutoCloseable {
   private static final int THREADS = 8;
   private static final int MOST_WAITING = 4_096;
   private static final int MOST_CONNECTS = 2_048;
 
-  /** Each may hold one of that manager's 64 request threads for a second. */
+  /** Concurrent requests per manager. Each may hold one of its 64 threads for a second. */
   private static final int MOST_AT_A_MANAGER = 24;
 
-  /** A large swarm is judged four times a second. */
+  /** In a large swarm the leader checks the nodes four times a second. */
   private static final int REQUESTS_A_TURN = MOST_AT_A_MANAGER / 4;
 
   private static final Duration LIMIT = Duration.ofSeconds(2);
@@ -52,7 +52,7 @@ public final class MachineProbes implements AutoCloseable {
   private final Semaphore connects = new Semaphore(MOST_CONNECTS);
   private final CallCounts requests = new CallCounts();
 
-  /** For what blocks: resolving a name, and hearing a greeting. */
+  /** For blocking work: resolving a name and reading a greeting. */
   private final ThreadPoolExecutor threads;
 
   public MachineProbes(PeerHttp peers) {
@@ -80,9 +80,7 @@ public final class MachineProbes implements AutoCloseable {
     }
   }
 
-  /**
-   * A machine that is off delays the answers of its batch by a second. So a few get a request each.
-   */
+  /** Keeps batches as small as possible, since a dead machine delays its batch by a second. */
   private static List<List<ProbeRequest>> batches(List<ProbeRequest> all) {
     int size = Math.min((all.size() - 1) / REQUESTS_A_TURN + 1, ProbeAnswer.MOST_MACHINES);
     List<List<ProbeRequest>> batches = new ArrayList<>();
@@ -114,7 +112,7 @@ public final class MachineProbes implements AutoCloseable {
     }
   }
 
-  /** Gives a result only if the node, a manager at that address, says that it is locked. */
+  /** Reports a result only if the manager's greeting says that it is locked. */
   public void listen(
       NodeIdentity self,
       ManagerAddress manager,
@@ -130,7 +128,7 @@ public final class MachineProbes implements AutoCloseable {
         .map(new ProbeResult(request.node(), self.nodeId(), true, request.sentAtMillis())::locked);
   }
 
-  /** A manager that does not answer gives no result: it is down itself, or cut off. */
+  /** Asks another manager to probe. If that manager is unreachable, there is no result. */
   @SuppressWarnings("FutureReturnValueIgnored")
   private void ask(ManagerAddress manager, List<ProbeRequest> batch, Consumer<ProbeResult> result) {
     String path =
@@ -147,7 +145,7 @@ public final class MachineProbes implements AutoCloseable {
                 if (answer.status() == 200) {
                   ProbeAnswer said = EngineJson.api().fromJson(answer.body(), ProbeAnswer.class);
                   results(manager.nodeId(), batch, said).forEach(result);
-                  // An older manager has probed only the first.
+                  // An older manager probes only the first address of a batch.
                   batch.stream()
                       .skip(1L + said.also().size())
                       .forEach(one -> ask(manager, List.of(one), result));

@@ -33,22 +33,22 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * What makes a node a manager: its member of the log, the state that the log is applied to, and the
- * loop that decides while it leads. Opened and closed as one; a closed one is never opened again.
+ * The running parts of a manager: its Raft member, the replicated state and the control loop. They
+ * are opened and closed together. A closed instance cannot be reopened.
  */
 public final class ManagerRuntime implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerRuntime.class.getName());
 
-  /** What the node does when something here changes; called on foreign threads, must not block. */
+  /** Receives this manager's events. Called on the Raft and control threads; must not block. */
   public interface Watcher {
     void leadershipChanged();
 
     void applied(Applied entry);
 
-    /** The state came from elsewhere than an entry. */
+    /** Called when the state was replaced by a snapshot. */
     void restored(ClusterState state);
 
-    /** Asks all managers whether machines answer; results come on any thread. */
+    /** Probes machines from all managers. Results arrive on any thread. */
     void probe(List<ProbeRequest> requests, Consumer<ProbeResult> result);
   }
 
@@ -61,7 +61,7 @@ public final class ManagerRuntime implements AutoCloseable {
   private final RoleManager roles;
   private volatile Leadership leadership = new Leadership.NoLeader();
 
-  /** When the last leader ceased to be one, or this manager started. */
+  /** When the last leader was lost, or else when this manager started. */
   private volatile Instant leaderLostAt = Instant.now();
 
   private volatile Authors authors = Authors.NONE;
@@ -80,7 +80,6 @@ public final class ManagerRuntime implements AutoCloseable {
     roles.start();
   }
 
-  /** Opens the log over the state machine. */
   private interface Opening {
     RaftGroup open(ReplicatedState machine);
   }
@@ -98,7 +97,7 @@ public final class ManagerRuntime implements AutoCloseable {
   }
 
   /**
-   * Opens the log as the only voter of a new group, whoever else voted before; returns when this
+   * Opens the log as the only voter of a new group, dropping all other voters; returns when this
    * manager leads it.
    *
    * @throws dev.waggle.manager.core.membership.raft.RaftStartException with one line that says what
@@ -117,7 +116,7 @@ public final class ManagerRuntime implements AutoCloseable {
     return group;
   }
 
-  /** From what the threads have published: it waits for none of them. */
+  /** Reads only published values, so it never waits for a thread that hangs. */
   LogCondition condition() {
     return new LogCondition(
         group.status(),
@@ -129,7 +128,7 @@ public final class ManagerRuntime implements AutoCloseable {
         group.space());
   }
 
-  /** Who votes, and who of all members answers. */
+  /** Returns the voters and the reachable members. */
   LogMembers log() {
     RaftStatus status = group.status();
     return new LogMembers(status.voters(), status.reachable());
@@ -140,7 +139,7 @@ public final class ManagerRuntime implements AutoCloseable {
     return group.status().lost().keySet().stream().anyMatch(id -> nodeOf(id).equals(self));
   }
 
-  /** How the managers were found a moment ago; forgotten when a leader is lost. */
+  /** Stores the latest survey of the managers. It is cleared when a leader is lost. */
   void surveyed(List<Voter> managers) {
     survey = List.copyOf(managers);
   }
@@ -150,7 +149,7 @@ public final class ManagerRuntime implements AutoCloseable {
     return Leaderless.advice(status.voters().stream().map(id -> voter(id, status)).toList(), self);
   }
 
-  /** Raft's word is newer than the survey's, but it tells less. */
+  /** Combines Raft's status, which is newer, with the survey, which has more detail. */
   private Voter voter(String raftId, RaftStatus status) {
     NodeId id = nodeOf(raftId);
     boolean reached = status.reachable().contains(raftId);
@@ -189,7 +188,6 @@ public final class ManagerRuntime implements AutoCloseable {
     return authors;
   }
 
-  /** What decides while this node leads, and talks to the agents then. */
   ControlLoop control() {
     return control;
   }
@@ -198,7 +196,7 @@ public final class ManagerRuntime implements AutoCloseable {
     return state.state();
   }
 
-  /** The voters that the state seats may have changed. */
+  /** Triggers a reconciliation of the Raft voters with the managers in the state. */
   void checkRoles() {
     roles.check();
   }
@@ -208,7 +206,7 @@ public final class ManagerRuntime implements AutoCloseable {
     return leadership instanceof Leadership.Leading;
   }
 
-  /** Whether it has had all that a leader had committed, at any time since it was opened. */
+  /** Returns whether this manager has reached a leader's commit index since it was opened. */
   boolean hasCaughtUp() {
     return leads() || group.status().informedAt().isPresent();
   }
@@ -222,12 +220,12 @@ public final class ManagerRuntime implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** The node whose n-th admission to the log a raft id names. */
+  /** Extracts the node id from a raft id, {@code <node id>.<n>}. */
   static NodeId nodeOf(String raftId) {
     return new NodeId(raftId.substring(0, raftId.lastIndexOf('.')));
   }
 
-  /** Whether it answers and has its seat: the others can go on with it if this one fails now. */
+  /** Returns whether the manager is a reachable voter that can help elect the next leader. */
   boolean isReachable(NodeId manager) {
     return group.status().standing().stream().anyMatch(id -> nodeOf(id).equals(manager));
   }
@@ -279,7 +277,7 @@ public final class ManagerRuntime implements AutoCloseable {
       if (now instanceof Leadership.Leading leading) {
         LOG.log(Level.INFO, "this manager leads in term " + leading.term());
         control.leading(leading.term());
-        leadership = now; // not before: who sees it asks at once, and must not overtake the term
+        leadership = now; // last, so that no request reaches the control loop before the term
       } else {
         leadership = now;
         control.following();

@@ -17,17 +17,16 @@ import java.util.function.Supplier;
 
 /**
  * The state machine of this manager: one immutable state per index, published by a volatile write.
- * Entries come one at a time on the log's thread; anybody may read. The listener runs on that
- * thread and must only hand over.
+ * Entries come one at a time on the log's thread; any thread may read. The listener runs on the
+ * log's thread and must not block.
  */
 public final class ReplicatedState implements StateMachine {
-  /** What the serial collector goes through on a slow machine. */
+  /** Objects that the serial garbage collector traverses per millisecond on a slow machine. */
   private static final long COLLECTED_PER_MILLI = 40;
 
-  /** A node's TLS connections and session take as much heap as so many tasks. */
+  /** The heap used by a node's TLS connections and session, measured in tasks. */
   private static final long OBJECTS_PER_NODE = 30;
 
-  /** Is told what happened here. */
   public interface Listener {
     void applied(Applied entry);
 
@@ -35,7 +34,6 @@ public final class ReplicatedState implements StateMachine {
 
     void leadership(Leadership leadership);
 
-    /** The log has stopped. */
     void stopped(String why);
   }
 
@@ -52,7 +50,6 @@ public final class ReplicatedState implements StateMachine {
     return own;
   }
 
-  /** The newest state applied here. */
   ClusterState state() {
     return state;
   }

@@ -10,12 +10,11 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * What one request reads and writes. Each of its writes is carried out once, however often another
- * manager has to forward the request, and is noted as the caller's. Confined to the request's
- * thread.
+ * The {@link Proposals} of one request. Each write is applied once, even if another manager
+ * forwards the request repeatedly, and is attributed to the caller. Not thread-safe.
  */
 public final class RequestProposals implements Proposals {
-  /** This manager, which can tell a write that it has carried out before. */
+  /** The local manager, which deduplicates forwarded writes. */
   public interface Manager extends Proposals {
     /**
      * As {@link Proposals#submit}.
@@ -26,12 +25,12 @@ public final class RequestProposals implements Proposals {
   }
 
   /**
-   * What the head of a request says.
+   * The values from a request's headers.
    *
-   * @param id as the forwarding manager's gate wrote it
+   * @param id the request id set by the forwarding manager
    * @param actor the caller, if known
-   * @param session by which a person asks
-   * @param stale the caller wants what this manager itself knows, whoever leads
+   * @param session the caller's console session, if any
+   * @param stale whether to read this manager's local state instead of the leader's
    */
   public record Facts(
       Optional<String> id,
@@ -46,7 +45,7 @@ public final class RequestProposals implements Proposals {
   private int writes;
 
   /**
-   * @param shown told the index of the state that a stale read shows
+   * @param shown receives the log index that a stale read was served from
    */
   public RequestProposals(Manager manager, Facts facts, LongConsumer shown) {
     this.manager = manager;

@@ -19,19 +19,19 @@ import java.util.concurrent.TimeoutException;
 /**
  * The leader's reconciliation of the Raft voters with the managers that the state lists: one {@link
  * RoleStep} at a time, on its own thread. Each pass starts from the current state, so a step that
- * failed or has an unknown outcome is simply retried. On any manager, it says when there are two
- * voters.
+ * failed or has an unknown outcome is simply retried. On any manager, it warns if there are exactly
+ * two voters.
  */
 final class RoleManager implements AutoCloseable {
   private static final Logger LOG = System.getLogger(RoleManager.class.getName());
 
   private static final long STEP_SECONDS = 6;
 
-  /** What it works on; no call blocks. */
+  /** Access to the Raft group and the state. No call blocks. */
   interface Seats {
     boolean leads();
 
-    /** Until then its voters may be those of long ago. */
+    /** Until this manager has caught up, its list of voters may be outdated. */
     boolean hasCaughtUp();
 
     ClusterState state();
@@ -63,12 +63,12 @@ final class RoleManager implements AutoCloseable {
     thread.start();
   }
 
-  /** Something changed; does not block. */
+  /** Triggers a pass. Does not block. */
   void check() {
     thread.wake();
   }
 
-  /** Returns false while it waits for something that no event tells, such as a reachable voter. */
+  /** Returns false if it must be polled again: no event signals that a voter is reachable. */
   private boolean work() {
     try {
       while (seats.leads()) {

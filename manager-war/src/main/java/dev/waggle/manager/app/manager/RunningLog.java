@@ -6,7 +6,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 
-/** A running manager as the lifecycle reads it. */
+/** Adapts a running manager to the lifecycle's {@link OpenLog}. */
 record RunningLog(ManagerRuntime manager) implements OpenLog {
 
   @Override

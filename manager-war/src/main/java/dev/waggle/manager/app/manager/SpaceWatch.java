@@ -16,10 +16,10 @@ import java.util.Optional;
 public final class SpaceWatch {
   private static final Logger LOG = System.getLogger(SpaceWatch.class.getName());
 
-  /** The most polls between two attempts. A log that has run for so many has recovered. */
+  /** The maximum backoff, in polls. It is reset once the log has run for that many polls. */
   private static final int SELDOM = 12;
 
-  /** More than the largest entry. */
+  /** Enough free bytes for the largest log entry. */
   private static final long ROOM = 4 << 20;
 
   private final Path data;
@@ -50,7 +50,7 @@ public final class SpaceWatch {
     }
     runningPolls = 0;
     stoppedPolls++;
-    // Free bytes only speed it up: they say nothing of quotas and inodes.
+    // Free bytes only trigger an earlier retry: they do not reflect quotas and inodes.
     boolean hasRoom = DiskSpace.free(data).orElse(0) >= ROOM;
     boolean freed = hasRoom && !hadRoom;
     hadRoom = hasRoom;

@@ -1,6 +1,6 @@
 /**
- * This node as a manager: the replicated state, the thread that decides while it leads, the
- * managers' roles, and what requests and agents ask of it.
+ * The running manager: the replicated state, the leader's control loop, the reconciliation of
+ * voters, and the entry points for API requests and agents.
  */
 @NullMarked
 package dev.waggle.manager.app.manager;

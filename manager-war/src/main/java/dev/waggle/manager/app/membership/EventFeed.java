@@ -6,8 +6,8 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.id.NodeId;
 
 /**
- * Tells the journal what one open log applies. What the log reads from its own disk is no news, nor
- * is what happened before this manager got its seat. No clock is asked for that.
+ * Feeds applied entries to the event journal. Entries replayed from disk, or written before this
+ * manager was admitted, are not published as new events. This does not rely on any clock.
  */
 final class EventFeed {
   private final EventJournal journal;
@@ -21,7 +21,7 @@ final class EventFeed {
     this.raftId = raftId;
   }
 
-  /** The log has applied what its disk holds. */
+  /** Called when the replay from disk is complete. */
   void logIsOpen() {
     open = true;
   }

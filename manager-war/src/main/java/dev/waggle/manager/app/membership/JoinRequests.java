@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The I/O of {@code swarm join}: checks the request, greets on both ports, and asks a manager. */
+/** The I/O of {@code swarm join}: validates, opens temporary listeners, and calls a manager. */
 final class JoinRequests implements AutoCloseable {
   private final NodeAddresses addresses;
   private final InstantSource clock;
@@ -35,7 +35,7 @@ final class JoinRequests implements AutoCloseable {
   private volatile Optional<ReachabilityCheck> greeter = Optional.empty();
 
   /**
-   * @param configured by the node's options
+   * @param configured the request from the node's {@code --join} option
    */
   JoinRequests(
       NodeAddresses addresses, InstantSource clock, Optional<SwarmJoinRequest> configured) {
@@ -48,10 +48,10 @@ final class JoinRequests implements AutoCloseable {
     return configured.map(this::pending);
   }
 
-  /** The join that a request asks for, checked as far as this machine can. */
+  /** Validates a join request as far as is possible locally. */
   PendingJoin prepare(SwarmJoinRequest request) {
     PendingJoin join = pending(request);
-    // Not for the configured join: at boot the address may be yet to come.
+    // The --join option skips this check: at boot the machine may have no address yet.
     addresses.requireFamilyOf(join.remote());
     return join;
   }
@@ -75,7 +75,7 @@ final class JoinRequests implements AutoCloseable {
         request.availability().map(any -> NodeAvailability.parse(request.availability())));
   }
 
-  /** Until {@link #close}. */
+  /** Answers the managers' reachability check on both ports until {@link #close}. */
   void greet(PendingJoin join) {
     InetSocketAddress cluster = Addressing.socketAddress(join.listen());
     InetSocketAddress raft = Addressing.socketAddress(addresses.raft(join.listen(), join.listen()));
@@ -83,7 +83,7 @@ final class JoinRequests implements AutoCloseable {
   }
 
   /**
-   * One attempt.
+   * Makes one attempt to join.
    *
    * @throws RejectedException if the join is refused
    */
@@ -104,7 +104,7 @@ final class JoinRequests implements AutoCloseable {
       return new JoinAnswer.Unanswered(unanswered.why(), unanswered.reached());
     }
     Rejection refusal = ((JoinOutcome.Refused<JoinGrant>) outcome).rejection();
-    // At boot a name leads to its IPv6 address until DHCP has answered.
+    // At boot, a host name is dialed over IPv6 until DHCP has assigned an IPv4 address.
     if (configured.isPresent()
         && !remote.equals(join.remote())
         && MixedAddresses.asksForIpv4(refusal)) {

@@ -6,36 +6,36 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The unlock keys that this manager has given to a client or got from one, until the state says so.
- * Nothing of it is on the disk: a fetch that is forgotten leaves an old key working, and {@code
- * docker info} asks for another. Shared by all threads.
+ * Tracks the unlock keys that the operator has fetched or typed, until the state records that. It
+ * is kept only in memory: if a fetch is lost, the old key stays valid and {@code docker info} asks
+ * the operator to fetch again. Thread-safe.
  */
 final class KeyFetches {
 
   /**
-   * A client on this machine dies with it, so a key is not in the operator's hands before it has
-   * been printed, and has left the machine by ssh.
+   * The delay before a fetched key counts as delivered. If the machine crashes, a local client dies
+   * too, possibly before it has printed the key and ssh has sent it.
    */
   static final long DELIVERY_MILLIS = 1_000;
 
-  /** By key, when it counts as delivered. Only keys that the state had get here. */
+  /** When each key counts as delivered. Bounded, because it holds only keys from the state. */
   private final Map<String, Long> dueNanos = new ConcurrentHashMap<>();
 
   void handedOut(String key) {
     dueNanos.putIfAbsent(key, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(DELIVERY_MILLIS));
   }
 
-  /** The operator has typed it. */
+  /** Marks a key as delivered because the operator has typed it. */
   void typed(String key) {
     dueNanos.put(key, System.nanoTime());
   }
 
-  /** This process ends in good order, and its machine goes on. */
+  /** Marks all keys as delivered, on a clean shutdown: local clients keep running. */
   void allDelivered() {
     dueNanos.replaceAll((key, due) -> System.nanoTime());
   }
 
-  /** Gives each delivered key to the note; one for which that throws is given again. */
+  /** Passes on each delivered key and removes it. If the consumer throws, the key is kept. */
   void note(Consumer<String> note) {
     dueNanos.forEach(
         (key, due) -> {

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** The facts of the running node. Any thread may read them. */
+/** The {@link NodeFacts} of a real node. Thread-safe. */
 final class LiveFacts implements NodeFacts {
   private static final int NONCE_BYTES = 16;
 

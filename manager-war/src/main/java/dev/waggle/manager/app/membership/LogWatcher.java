@@ -13,7 +13,7 @@ import dev.waggle.protocol.NodeIdentity;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Passes on what one open log applies. Called on the log's threads, so nothing here blocks. */
+/** Distributes applied entries to the node's parts. Runs on Raft's threads, so never blocks. */
 record LogWatcher(
     NodeRuntime runtime,
     HistoryFeed history,
@@ -40,7 +40,7 @@ record LogWatcher(
     } else if (changes(entry, ObjectKind.CLUSTER)) {
       stateChanged.run();
     } else if (entry.events().isEmpty()) {
-      runtime.current().checkRoles(); // it may be a list of voters
+      runtime.current().checkRoles(); // the entry may have changed the voters
     }
     if (changes(entry, ObjectKind.CONSOLE_SESSION)) {
       runtime.current().sessionsChanged();

@@ -25,8 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * This manager's side of autolock: keeps its keys as the swarm says, and waits for the unlock key
- * after a start. On the actions' thread, but for {@link #warning} and {@link #fetches}.
+ * Applies the swarm's autolock setting to the keys on disk, and unlocks them after a start.
+ * Confined to the action thread, except for {@link #warning} and {@link #fetches}.
  */
 final class ManagerLock implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerLock.class.getName());
@@ -53,12 +53,12 @@ final class ManagerLock implements AutoCloseable {
     return fetches;
   }
 
-  /** Why the disk does not follow the state, or what else is wrong; for {@code docker info}. */
+  /** Returns the current autolock problem, for {@code docker info}. */
   Optional<String> warning() {
     return warning;
   }
 
-  /** Tells the leader, whenever it asks, that this manager is locked; may be repeated. */
+  /** Opens a listener that reports this manager as locked to the leader. Idempotent. */
   void greet(NodeIdentity self) {
     if (greeter.isPresent()) {
       return;
@@ -87,17 +87,17 @@ final class ManagerLock implements AutoCloseable {
   }
 
   /**
-   * @throws RejectedException in Docker's words if the node is not locked
+   * @throws RejectedException with Docker's message if the node is not locked
    */
   void requireLocked() {
     if (!home.isLocked()) {
-      current.stale(); // refuses where there is no manager
+      current.stale(); // throws if this node is not a manager
       throw new RejectedException(new ByEngine(EngineKind.CONFLICT, "swarm is not locked"));
     }
   }
 
   /**
-   * @throws RejectedException in Docker's words; nothing has changed then
+   * @throws RejectedException with Docker's message; the node is then unchanged
    */
   void unlock(String typed) {
     requireLocked();
@@ -116,10 +116,10 @@ final class ManagerLock implements AutoCloseable {
     fetches.typed(UnlockKeys.text(key));
   }
 
-  /** Lets the disk follow the state. A failure is a warning until a later call succeeds. */
+  /** Applies the state's setting to the disk. A failure is a warning until a retry succeeds. */
   void follow() {
     noteFetches();
-    boolean leads = current.thisNodeLeads(); // first: the state read after it is the newest
+    boolean leads = current.thisNodeLeads(); // read first, so that the state is current
     boolean hasAll = leads || current.group().filter(ManagerLock::hasAll).isPresent();
     Optional<LockSetting> said =
         current.known().flatMap(ClusterState::cluster).map(LockSetting::of);
@@ -154,9 +154,9 @@ final class ManagerLock implements AutoCloseable {
   }
 
   /**
-   * A log that is replayed passes through settings of long ago, whose keys nobody has any more. If
-   * it ends at one, it was put back from a backup: then the state follows the leader's disk, and
-   * the other disks count on from the state's version.
+   * Ignores the outdated settings that a log replay passes through, since their keys are gone. If
+   * the log ends at one, it was restored from a file backup. The leader then writes its disk's
+   * setting to the state, and the other managers adopt the state's version number.
    */
   private void follow(LockSetting said, boolean leads, boolean hasAll) {
     LockSetting kept = home.lockSetting();
@@ -172,7 +172,7 @@ final class ManagerLock implements AutoCloseable {
     warning = Optional.empty();
   }
 
-  /** Nobody waits for it: the new unlock key counts already. */
+  /** Re-encrypts the log in the background. The new unlock key is already in effect. */
   private void reseal(RaftGroup log) {
     log.reseal(ManagerStart.cipher(home))
         .exceptionally(

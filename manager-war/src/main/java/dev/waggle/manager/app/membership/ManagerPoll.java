@@ -43,12 +43,12 @@ final class ManagerPoll implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerPoll.class.getName());
   private static final long PATIENCE_MILLIS = 1_500;
 
-  /** Silence gives up a manager's data, so this outlasts lost packets and a busy machine. */
+  /** Long enough for packet loss and load: forcing discards the data of a silent manager. */
   private static final long BEFORE_FORCE_MILLIS = 8_000;
 
   private static final Duration SLOW_GREETING = Duration.ofSeconds(3);
 
-  /** Of a poll that repeats. */
+  /** Limits the managers queried by a periodic poll. */
   private static final int MOST_MANAGERS = 16;
 
   /** Asks a manager which epoch of the swarm it is in; empty if it does not answer in time. */
@@ -68,13 +68,13 @@ final class ManagerPoll implements AutoCloseable {
     this.asker = asker;
   }
 
-  /** Those that answer in time, in the given order. */
+  /** Returns the epoch status of each manager that answers in time, in the given order. */
   Map<ManagerAddress, ManagerLife> lives(List<ManagerAddress> managers, boolean patiently)
       throws InterruptedException {
     return answers(managers, asker::ask, patiently);
   }
 
-  /** Those that say that they are locked, with their epochs. That is not authenticated. */
+  /** Returns the managers that report being locked, with their epochs. Not authenticated. */
   Map<ManagerAddress, Optional<Epoch>> locked(List<ManagerAddress> managers, boolean patiently)
       throws InterruptedException {
     Query<LockedGreeting> hear =
@@ -84,10 +84,10 @@ final class ManagerPoll implements AutoCloseable {
     return answers(managers, manager -> hear.to(manager).map(LockedGreeting::epoch), patiently);
   }
 
-  /** How this manager and all others that it knows are found. Blocks for three seconds at most. */
+  /** Returns the condition of all known managers, this one included. Blocks for up to 3 s. */
   List<Voter> survey(NodeIdentity self, NodeRuntime runtime) throws InterruptedException {
     Optional<ClusterState> state = runtime.current().known();
-    // The identity follows the state with a delay.
+    // Prefer the state, because the identity file lags behind it.
     List<ManagerAddress> others =
         Stream.concat(
                 state.stream().flatMap(known -> Roster.of(known).managers().stream()),
@@ -120,7 +120,7 @@ final class ManagerPoll implements AutoCloseable {
     return found;
   }
 
-  /** What this manager answers to such a query. */
+  /** Builds this manager's answer to a query for its epoch. */
   static ManagerLife life(NodeRuntime runtime, NodeIdentity self, Optional<NodeId> asking) {
     CurrentManager current = runtime.current();
     Optional<RaftStatus> log = current.group().map(RaftGroup::status);

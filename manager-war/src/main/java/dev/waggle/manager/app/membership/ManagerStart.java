@@ -44,7 +44,7 @@ final class ManagerStart implements AutoCloseable {
   private final MachineProbes probes;
 
   /**
-   * @param acceptCut as {@link RaftConfig} has it
+   * @param acceptCut the value of {@code --accept-cut}; see {@link RaftConfig}
    */
   ManagerStart(
       NodeRuntime runtime,
@@ -61,7 +61,7 @@ final class ManagerStart implements AutoCloseable {
 
   void start(NodeIdentity self, LogStart how) {
     RaftConfig config = config(self, how == LogStart.EXISTING_OR_EMPTY);
-    // An epoch that began from older data uses its indexes a second time.
+    // Include the epoch: an epoch that began from older data reuses log indexes.
     runtime.events().opening(self.clusterId() + "/" + self.epoch().count());
     EventFeed events = new EventFeed(runtime.events(), self.nodeId(), config.raftId());
     HistoryFeed feed = history.feed(new HistoryLine(self.clusterId(), self.epoch()));
@@ -93,7 +93,7 @@ final class ManagerStart implements AutoCloseable {
         mayHaveNoLog);
   }
 
-  /** For the log's connections, both ways. */
+  /** Returns the TLS context for inbound and outbound Raft connections. */
   private SSLContext tls() {
     CurrentManager current = runtime.current();
     return runtime

@@ -120,7 +120,7 @@ final class NodeActions {
   }
 
   private void startLog(StartLog start) {
-    if (start.how() == LogStart.FORCED && copy.isBeingPutBack()) { // the log may be cut
+    if (start.how() == LogStart.FORCED && copy.isBeingPutBack()) { // the log may be incomplete
       throw new IllegalStateException(
           "this node stopped while it was undoing a failed --force-new-cluster: try again");
     }

@@ -17,16 +17,16 @@ import dev.waggle.protocol.NodeIdentity.Listeners;
 import java.util.List;
 import java.util.Optional;
 
-/** Where this node is reached, of what a request says and what the node's options say. */
+/** Derives this node's listen and advertise addresses from a request and the node's options. */
 public final class NodeAddresses {
   private final Optional<String> listen;
   private final Optional<Integer> raftPort;
   private final Optional<String> advertise;
 
   /**
-   * @param listen {@code ADDR:PORT} of the cluster port; wins over what init and join ask for
+   * @param listen {@code ADDR:PORT} of the cluster port; overrides that of init and join
    * @param raftPort if not the cluster port + 1
-   * @param advertise what others are told
+   * @param advertise the address advertised to other nodes
    */
   public NodeAddresses(
       Optional<String> listen, Optional<Integer> raftPort, Optional<String> advertise) {
@@ -39,7 +39,6 @@ public final class NodeAddresses {
     return new Addresses(SystemInterfaces.read(), this.listen, advertise);
   }
 
-  /** The listeners of a manager that makes a swarm. */
   Listeners forInit(SwarmInitRequest request) {
     request
         .advertiseAddr()
@@ -77,7 +76,7 @@ public final class NodeAddresses {
     }
   }
 
-  /** WildFly starts with that property. */
+  /** Rejects IPv6 if the JVM is limited to IPv4, as WildFly's is by default. */
   private static void requireUsable(String address) {
     if (IpVersion.of(address).equals(Optional.of(IpVersion.V6))
         && Boolean.getBoolean("java.net.preferIPv4Stack")) {
@@ -89,7 +88,6 @@ public final class NodeAddresses {
     }
   }
 
-  /** What a join asks for. */
   Resolved forJoin(SwarmJoinRequest request) {
     return onThisMachine()
         .forJoin(
@@ -102,7 +100,7 @@ public final class NodeAddresses {
    * The listeners of a node.
    *
    * @param advertise host and port as others reach it
-   * @param asked what the operator wanted to be advertised, with or without port; empty if nothing
+   * @param asked the advertise address as the operator gave it, port optional; may be empty
    */
   Listeners listeners(String listen, String advertise, Optional<String> dataPath, String asked) {
     String host = Addressing.host(advertise);
@@ -128,9 +126,8 @@ public final class NodeAddresses {
   }
 
   /**
-   * The listeners that a node which is in a swarm already should have on this machine as it is now.
-   * An address that the machine is not known to have had stays: another one may hand on what comes
-   * there.
+   * Recomputes a member's listeners from the machine's current addresses. An advertised address
+   * that was never known to be local is kept, since it may be forwarded to this machine (NAT).
    */
   Listeners now(NodeIdentity self) {
     Listeners kept = self.listeners();
@@ -152,13 +149,13 @@ public final class NodeAddresses {
         false);
   }
 
-  /** As an older version wrote them down, which did not say what was asked for. */
+  /** Fills in the requested address, which older versions did not store. */
   private static Listeners asked(Listeners kept, String host) {
     return new Listeners(
         kept.listen(), kept.advertise(), kept.raft(), kept.dataPath(), Optional.of(host), false);
   }
 
-  /** Whether others are told an address that this machine does not have. */
+  /** Returns whether this machine has lost its advertised address. */
   boolean isGone(Listeners listeners) {
     return !listeners.elsewhere() && !onThisMachine().has(Addressing.host(listeners.advertise()));
   }
@@ -175,8 +172,8 @@ public final class NodeAddresses {
   }
 
   /**
-   * A node that listens on the advertised address only follows that address, and returns with it.
-   * Any other address that is gone is waited for, unless the node is started with one that is here.
+   * Returns the new listen address. If it equalled the advertised address, it changes along with
+   * it. Any other address is kept, unless it is gone and {@code --listen} names a local one.
    */
   private String listen(String kept, String told, String advertised) {
     String host = Addressing.host(kept);

@@ -6,7 +6,7 @@ import dev.waggle.model.spec.Availability;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The availability that a request asks for: active if it says nothing. */
+/** Parses the availability in a request. The default is active. */
 final class NodeAvailability {
   private NodeAvailability() {}
 

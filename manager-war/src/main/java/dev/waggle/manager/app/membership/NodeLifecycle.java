@@ -124,7 +124,7 @@ final class NodeLifecycle implements SwarmMembership {
     await(new NodeRequest.AwaitSession(left), JOIN, () -> JOIN_TIMEOUT);
   }
 
-  /** Docker's words, and the manager's if there are any. */
+  /** Returns Docker's timeout message, followed by the manager's last answer, if any. */
   private Rejection joinTimeout() {
     Optional<JoinAnswer.Unanswered> last =
         runtime.status().state() instanceof Joining joining ? joining.last() : Optional.empty();
@@ -145,7 +145,7 @@ final class NodeLifecycle implements SwarmMembership {
   public void unlock(String key) {
     runtime.lock().requireLocked();
     await(new NodeRequest.Unlock(new OpenKeys(key)), CHANGE, () -> Undecided.DEADLINE);
-    // Its turn comes after the start. That may need managers which are unlocked after this answer.
+    // Tolerate a timeout: this waits for the start, which may need managers that are still locked.
     succeeds(new NodeRequest.Seal(), JOIN);
   }
 
@@ -206,7 +206,7 @@ final class NodeLifecycle implements SwarmMembership {
     }
   }
 
-  /** A failure's message is one line for people, so the client reads it, too. */
+  /** Passes the failure's message on to the client: it is written for the operator. */
   private static RejectedException refusal(Throwable cause) {
     if (cause instanceof RejectedException rejected) {
       return rejected;

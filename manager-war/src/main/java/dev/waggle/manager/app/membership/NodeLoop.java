@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 
 /**
  * The one thread of the {@link NodeStepper}. It never blocks: actions run on a second thread,
- * queries on a pool, and their ends come back as events.
+ * queries on a pool, and their results come back as events.
  */
 final class NodeLoop implements AutoCloseable {
   private static final Logger LOG = System.getLogger(NodeLoop.class.getName());
@@ -59,10 +59,9 @@ final class NodeLoop implements AutoCloseable {
     Object to(NodeQuery<?> query) throws InterruptedException;
   }
 
-  /** Where the effects go. */
+  /** The adapters that carry out the stepper's effects. */
   record Edge(Consumer<LocalStatus> publish, Consumer<NodeAction> perform, Answers answers) {}
 
-  /** Starts no thread yet. */
   NodeLoop(NodeFacts facts, Edge edge) {
     this.facts = facts;
     this.stepper = new NodeStepper(facts);
@@ -70,7 +69,7 @@ final class NodeLoop implements AutoCloseable {
     thread.setRemoveOnCancelPolicy(true);
   }
 
-  /** From any thread. After the end it is dropped, as by a kill. */
+  /** Posts an event from any thread. After {@link #close} it is dropped, as in a crash. */
   void tell(NodeEvent event) {
     onThread(() -> step(event));
   }
@@ -104,7 +103,7 @@ final class NodeLoop implements AutoCloseable {
       deadline = OptionalLong.of(facts.nanos() + TimeUnit.SECONDS.toNanos(1));
     }
     alarm.ifPresent(set -> set.cancel(false));
-    // Never Long.MAX_VALUE for none: that overflows in the executor's queue, which then stalls.
+    // Do not schedule Long.MAX_VALUE for "no deadline": it overflows and stalls the executor.
     if (deadline.isPresent()) {
       Runnable ring = () -> step(new NodeEvent.TimePassed());
       long delay = deadline.getAsLong() - facts.nanos();
@@ -112,7 +111,7 @@ final class NodeLoop implements AutoCloseable {
     }
   }
 
-  /** The effects after it must not be lost. */
+  /** Logs a failure, so that the following effects still run. */
   private void carryOutOrLog(NodeEffect effect) {
     try {
       carryOut(effect);
@@ -189,7 +188,7 @@ final class NodeLoop implements AutoCloseable {
     clients.keySet().forEach(client -> answer(client, Optional.of(new RejectedException(STOPPED))));
   }
 
-  /** Whatever is in progress is left as a kill would leave it. */
+  /** Abandons work in progress, as a crash would. */
   @Override
   public void close() {
     thread.shutdownNow();

@@ -40,7 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** This node's membership of a swarm, with its parts joined: all that the wiring sees of it. */
+/** Assembles the parts that manage this node's swarm membership, and is their facade. */
 public final class NodeMembership implements AutoCloseable {
   private static final Duration CALL = Duration.ofSeconds(8);
   private static final Logger LOG = System.getLogger(NodeMembership.class.getName());
@@ -59,7 +59,7 @@ public final class NodeMembership implements AutoCloseable {
   private final RemoteClients clients;
 
   /**
-   * What the node's options say.
+   * The node's command-line options that concern membership.
    *
    * @param join carried out if the data directory holds no membership
    * @param acceptCut the name of the log's damaged last record that is accepted as lost, or true
@@ -67,11 +67,11 @@ public final class NodeMembership implements AutoCloseable {
   public record Options(Optional<SwarmJoinRequest> join, Optional<String> acceptCut) {}
 
   /**
-   * Makes the parts; opens nothing and starts no thread yet.
+   * Creates the parts, without opening ports or starting threads.
    *
-   * @param gate opens the cluster port; asked for only after this is made
-   * @param steps told of each step of a change
-   * @param clock says which certificates are valid
+   * @param gate opens the cluster port; not called during construction
+   * @param steps notified of each step of a membership change
+   * @param clock used to check the validity of certificates
    */
   public NodeMembership(
       NodeHome home,
@@ -134,7 +134,7 @@ public final class NodeMembership implements AutoCloseable {
     upkeep.scheduleWithFixedDelay(this::keepUp, UPKEEP_SECONDS, UPKEEP_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Periodic work that changes no state of this node. What throws would not be scheduled again. */
+  /** Periodic work outside the lifecycle. Must not throw, which would cancel the schedule. */
   private void keepUp() {
     try {
       runtime.externalCa().poll();
@@ -146,22 +146,18 @@ public final class NodeMembership implements AutoCloseable {
     }
   }
 
-  /** Backup and restore. */
   public BackupService backups() {
     return backups;
   }
 
-  /** Init, join and leave. */
   public SwarmMembership lifecycle() {
     return lifecycle;
   }
 
-  /** What this node does for others while it leads. */
   public Admission admission() {
     return admission;
   }
 
-  /** The manager's part, if this node is one. */
   public CurrentManager current() {
     return runtime.current();
   }
@@ -176,7 +172,7 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.events();
   }
 
-  /** Who this node is in its swarm; empty while it is in none. */
+  /** Returns this node's identity; empty outside a swarm. */
   public Optional<NodeIdentity> identity() {
     return runtime.identity();
   }
@@ -186,12 +182,11 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.shown();
   }
 
-  /** For the cluster port: any node of the swarm may show its certificate. */
+  /** Returns the cluster port's TLS context, which accepts any node of the swarm. */
   public Optional<SSLContext> serverTls() {
     return runtime.serverTls();
   }
 
-  /** What serves clients on other machines. */
   public RemoteClients clients() {
     return clients;
   }
@@ -200,7 +195,6 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.externalCa();
   }
 
-  /** For requests to other managers. */
   public PeerHttp peers() {
     return runtime.peers();
   }
@@ -210,12 +204,12 @@ public final class NodeMembership implements AutoCloseable {
     return runtime.status().identity().map(NodeIdentity::clusterId).map(ClusterId::value);
   }
 
-  /** For connections to other managers. */
+  /** Returns the TLS context for connections to other managers. */
   public Optional<SSLContext> clientTls() {
     return runtime.clientTls();
   }
 
-  /** What a certificate opens at the cluster port. */
+  /** Returns the checks for certificates presented at the cluster port. */
   public Certificates certificates() {
     return new ShownCertificates(runtime);
   }
@@ -228,7 +222,7 @@ public final class NodeMembership implements AutoCloseable {
     poll.close();
     if (!(runtime.status().state() instanceof LocalNodeState.Transient)) {
       runtime.lock().fetches().allDelivered();
-      runtime.lock().follow(); // what came in the last moment
+      runtime.lock().follow(); // apply a last-moment change of autolock
     }
     actions.perform(new Close(false));
     logs.close();

@@ -49,7 +49,7 @@ final class NodeQueries implements NodeLoop.Answers {
   private final Path data;
   private final AgentDirectory agent;
 
-  /** It is polled often, and parsed only when it has changed. */
+  /** Caches the agent's role file, which is polled often and parsed only when it has changed. */
   private volatile Optional<ToldRole.Read> told = Optional.empty();
 
   NodeQueries(

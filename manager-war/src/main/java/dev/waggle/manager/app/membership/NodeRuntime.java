@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * What is open of this node, and the status that its lifecycle has last published. Only {@link
- * NodeActions} opens and closes; any thread may read.
+ * Holds this node's open resources (TLS, ports, log), and the status that its lifecycle has last
+ * published. Only {@link NodeActions} opens and closes; any thread may read.
  */
 final class NodeRuntime implements AdmittingNode {
   private static final long BIND_SECONDS = 30;
@@ -62,8 +62,8 @@ final class NodeRuntime implements AdmittingNode {
   private record Tls(ReloadableTls held, SSLContext server, SSLContext client) {}
 
   /**
-   * @param gate opens and closes the cluster port; asked for only after this is made
-   * @param clock says which certificates are valid
+   * @param gate opens and closes the cluster port; not called during construction
+   * @param clock used to check the validity of certificates
    */
   NodeRuntime(
       NodeHome home,
@@ -127,7 +127,6 @@ final class NodeRuntime implements AdmittingNode {
     return listed;
   }
 
-  /** The other managers' cluster ports. */
   PeerHttp peers() {
     return peers;
   }
@@ -187,27 +186,26 @@ final class NodeRuntime implements AdmittingNode {
     return tls(certificate());
   }
 
-  /** For another certificate of this node. */
   ReloadableTls tls(NodeCertificate shown) {
     return new ReloadableTls(shown, clock, listed::areOfManager);
   }
 
-  /** What the cluster port presents; empty while it is closed. */
+  /** Returns the certificate that the cluster port presents; empty while the port is closed. */
   Optional<NodeCertificate> shown() {
     return tls.map(open -> open.held().certificate());
   }
 
-  /** For the cluster port, where any node of the swarm may present its certificate. */
+  /** Returns the cluster port's TLS context, which accepts any node of the swarm. */
   Optional<SSLContext> serverTls() {
     return tls.map(Tls::server);
   }
 
-  /** For connections to other managers. */
+  /** Returns the TLS context for connections to other managers. */
   Optional<SSLContext> clientTls() {
     return tls.map(Tls::client);
   }
 
-  /** Shared by cluster port and log until both are closed, so that a renewal reaches both. */
+  /** Returns the TLS state that cluster port and Raft port share, so a renewal reaches both. */
   ReloadableTls openTls() {
     Optional<Tls> open = tls;
     if (open.isPresent()) {
@@ -219,7 +217,7 @@ final class NodeRuntime implements AdmittingNode {
     return held;
   }
 
-  /** Established connections stay. Clients get a new context, so that they reuse none of those. */
+  /** Switches to a renewed certificate. Connections stay open, but clients stop reusing them. */
   void present(NodeCredentials renewed) {
     Optional<Tls> open = tls;
     open.ifPresent(was -> was.held().replace(NodeCertificate.of(renewed)));

@@ -53,7 +53,7 @@ final class RestoreRequests {
   private final NodeAddresses addresses;
   private final ManagerPoll poll;
 
-  /** What to ask of the lifecycle, and what to report if that succeeds. */
+  /** The request for the lifecycle, and the report to return if it succeeds. */
   record Prepared(NodeRequest.Found request, RestoreReport report) {}
 
   RestoreRequests(NodeRuntime runtime, NodeAddresses addresses, ManagerPoll poll) {
@@ -94,7 +94,7 @@ final class RestoreRequests {
     }
   }
 
-  /** It asks nobody, and by default listens on loopback only. */
+  /** Prepares a rehearsal, which contacts no node and by default listens on loopback only. */
   Prepared rehearse(RestoredState real, RestoreRequest request) {
     Listeners listeners = onLoopback(request);
     NodeId id = new NodeId(LeaderContext.randomId());
@@ -124,7 +124,7 @@ final class RestoreRequests {
         report(state, listeners, nodes));
   }
 
-  /** With the node's own port, so that it can run beside a real node. */
+  /** Keeps the node's configured port, so that a rehearsal can run beside a real node. */
   private Listeners onLoopback(RestoreRequest request) {
     Optional<String> advertise = request.advertiseAddr().or(() -> Optional.of(LOOPBACK));
     Listeners asked = listeners(request.listenAddr(), advertise, request);
@@ -138,7 +138,7 @@ final class RestoreRequests {
 
   private static NewNode node(
       ClusterState backup, NodeId id, NodeCredentials credentials, Listeners listeners) {
-    // The state lists a node's own certificate, without those that link it to a root.
+    // The state lists only the leaf certificate, without intermediates.
     String certificate = credentials.certificate();
     String own =
         certificate.substring(
@@ -182,7 +182,7 @@ final class RestoreRequests {
             Extra.NONE));
   }
 
-  /** A backup holds no node's key, so its age does not matter: the CA signs a new one. */
+  /** Has the CA sign a new key. A backup holds no node keys, so its age does not matter. */
   private NodeCredentials credentials(Cluster cluster, NodeId id, RestoreRequest request) {
     NodeKey key = NodeKey.generate();
     Cluster.Bookkeeping kept = cluster.bookkeeping();

@@ -32,7 +32,7 @@ final class SeatClient {
   private final Admission here;
 
   /**
-   * @param here asked instead while this node leads
+   * @param here called directly while this node leads
    */
   SeatClient(PeerHttp peers, BooleanSupplier leads, Admission here) {
     this.peers = peers;
@@ -40,12 +40,12 @@ final class SeatClient {
     this.here = here;
   }
 
-  /** Whether this node votes now. */
+  /** Asks to become a voter, and returns whether this node is one now. */
   boolean take(NodeIdentity self) {
     return leads.getAsBoolean() || ask(self, Paths.TAKE_SEAT); // only a voter leads
   }
 
-  /** Whether this node votes no more. */
+  /** Asks to be removed from the voters, and returns whether that succeeded. */
   boolean leave(NodeIdentity self) {
     if (leads.getAsBoolean()) {
       here.leaveSeat(self.nodeId());
@@ -54,12 +54,12 @@ final class SeatClient {
     return ask(self, Paths.LEAVE_SEAT);
   }
 
-  /** A new raft id; empty if nobody grants one now. */
+  /** Requests a new raft id; empty if no manager grants it. */
   Optional<RaftSeat> again(NodeIdentity self) {
     return granted(self, Paths.SEAT_AGAIN).map(SeatClient::seat);
   }
 
-  /** Whether the leader took this node's new addresses. */
+  /** Reports this node's new addresses, and returns whether the leader accepted them. */
   boolean moved(NodeIdentity self, AddressChange listeners) {
     if (leads.getAsBoolean()) {
       return movedHere(self, listeners);
@@ -93,7 +93,7 @@ final class SeatClient {
     return granted(self, path).isPresent();
   }
 
-  /** The body of the first answer that grants it. */
+  /** Tries the other managers in turn, and returns the first successful response's body. */
   private Optional<byte[]> granted(NodeIdentity self, String path) {
     return granted(self, path, HttpRequest.BodyPublishers.noBody());
   }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** What the certificates of other nodes open at the cluster port. */
+/** Checks the certificates that other nodes present at the cluster port. */
 record ShownCertificates(NodeRuntime runtime) implements Certificates {
   @Override
   public Worth of(X509Certificate shown) {
@@ -21,7 +21,7 @@ record ShownCertificates(NodeRuntime runtime) implements Certificates {
 
   @Override
   public Listing listing(X509Certificate shown) {
-    // Its own always counts: a log that has lost its last entry may lack it.
+    // Always accept this node's own certificate: a log that lost its last entry may lack it.
     return runtime.isOwn(shown) ? Listing.LISTED : runtime.listed().listing(shown);
   }
 
@@ -33,7 +33,7 @@ record ShownCertificates(NodeRuntime runtime) implements Certificates {
   @Override
   public BooleanSupplier stillTrusted(List<X509Certificate> chain) {
     return new BooleanSupplier() {
-      /** None at first: a handshake that resumes a session looks at no root. */
+      /** Initially empty, because a resumed TLS session skips the check of the root. */
       private Optional<RootCertificate> checked = Optional.empty();
 
       private boolean trusted;

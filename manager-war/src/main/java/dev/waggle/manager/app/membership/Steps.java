@@ -4,10 +4,9 @@ import dev.waggle.manager.core.membership.lifecycle.Step;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
-/** Is told of each step when it is done, on the actions' thread, before the next one begins. */
+/** Notified of each completed lifecycle step, on the action thread, before the next begins. */
 @FunctionalInterface
 public interface Steps {
-  /** Tells the log. */
   public static Steps logged() {
     Logger log = System.getLogger(Steps.class.getName());
     return step -> log.log(Level.DEBUG, "membership: {0}", step);

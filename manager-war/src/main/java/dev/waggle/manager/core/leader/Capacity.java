@@ -15,15 +15,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a command may add to the state: what fits into the managers' heap, and on their disks.
+ * Refuses commands whose objects would not fit into the managers' heap or onto their disks.
  *
- * @param fullDisks the managers that are short of disk space, if the others are no quorum
+ * @param fullDisks the managers that are short of disk space, unless the rest form a quorum
  */
 record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
-  /** On full disks. A service's spec fits, and the logs' reserve holds hundreds of them. */
+  /** The growth allowed on full disks. A service spec fits; the log's reserve holds hundreds. */
   private static final long SMALL_BYTES = 32 << 10;
 
-  /** On full disks. Each task is written several times on its way to running. */
+  /** The new tasks allowed on full disks. Each is written several times before it runs. */
   private static final long FEW_TASKS = 200;
 
   /** Why the command that turned one draft into the other is refused. */
@@ -38,15 +38,15 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
     return Optional.empty();
   }
 
-  // Who has more than fits, by an earlier heap or by tasks that ended, may change and remove it.
+  // Refuse only growth. A swarm over the limit (smaller heap, ended tasks) must stay editable.
   private boolean isTooMuch(ClusterState before, ClusterState after) {
     return after.objectsWanted() > before.objectsWanted()
         && Math.max(after.objectsWanted(), after.objectsHeld()) > mostObjects;
   }
 
   /**
-   * With the global tasks. Older versions did not count them, so a swarm may be far above this
-   * limit. It is refused nothing but more tasks, and takes more nodes until it really is full.
+   * Checks the limit including global tasks. Older versions did not count them, so a swarm may be
+   * far above it. Only more tasks are refused then, and more nodes once the heap is really full.
    */
   private boolean hasTooManyTasks(ClusterState before, Draft draft) {
     ClusterState after = draft.state();
@@ -100,7 +100,7 @@ record Capacity(long mostObjects, List<NodeId> fullDisks, EntrySizes sizes) {
     return Math.max(0, size(put.object()) - before.find(put.ref()).map(this::size).orElse(0L));
   }
 
-  /** Each update keeps the previous spec: with it, a large service could not be scaled down. */
+  /** Excludes the previous spec, or a large service could not be scaled down. */
   private long size(StoredObject object) {
     StoredObject counted = object instanceof Service s ? s.withoutPreviousSpec() : object;
     return sizes.of(new Change.Put(counted, 0));

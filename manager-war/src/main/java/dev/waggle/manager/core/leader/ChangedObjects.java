@@ -5,11 +5,9 @@ import dev.waggle.manager.core.state.Draft;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The objects at which the next round has to look: those that changed since the last one, or all.
- */
+/** The objects that the next round must check: those changed since the last round, or all. */
 final class ChangedObjects {
-  // Beyond this a check of everything costs no more than remembering.
+  // Above this many events, checking everything is as cheap as tracking them.
   private static final int REMEMBERED = 20_000;
 
   private final List<ClusterEvent> events = new ArrayList<>();
@@ -34,7 +32,7 @@ final class ChangedObjects {
     return !everything && events.isEmpty();
   }
 
-  /** Marks them in the draft, and forgets them. */
+  /** Marks the objects as dirty in the draft, and clears this set. */
   void markIn(Draft draft) {
     if (everything) {
       draft.markEverything();

@@ -3,8 +3,8 @@ package dev.waggle.manager.core.leader;
 import java.util.function.LongSupplier;
 
 /**
- * Cluster time of a leader: goes on from the newest applied value by the machine's monotonic clock,
- * whatever the wall clock does. Confined to one thread.
+ * The leader's cluster time. It continues from the newest applied entry by the monotonic clock,
+ * independently of the wall clock. Confined to one thread.
  */
 public final class ClusterClock {
   private final LongSupplier nanoTime;
@@ -24,7 +24,7 @@ public final class ClusterClock {
     return baseMillis + (nanoTime.getAsLong() - baseNanos) / 1_000_000;
   }
 
-  /** An applied entry carries {@code clusterMillis}: never be behind it. */
+  /** Advances the clock to an applied entry's time, if it is behind. */
   public void notBefore(long clusterMillis) {
     long now = millis();
     if (clusterMillis > now) {

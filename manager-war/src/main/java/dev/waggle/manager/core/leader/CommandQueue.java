@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The commands that wait for a round, in lanes that take turns. While a large service starts, a
- * thousand reports may wait. In one line with them no client could write before its deadline, and
- * no agent could open a session.
+ * The commands that wait for a round, in lanes that are served round-robin. While a large service
+ * starts, a thousand reports may wait. In a single queue no client could write before its deadline,
+ * and no agent could open a session.
  */
 final class CommandQueue {
   /** Within a lane, commands keep the order of their arrival. */
@@ -36,7 +36,7 @@ final class CommandQueue {
     return others.isEmpty() && sessions.isEmpty() && reports.isEmpty();
   }
 
-  /** The next one of a queue that is not empty. */
+  /** Returns the next command. The queue must not be empty. */
   WaitingCommand<?> first() {
     return lanes.get(next()).getFirst();
   }

@@ -1,17 +1,16 @@
 package dev.waggle.manager.core.leader;
 
 /**
- * What bounds a round and those who wait for it.
+ * The limits of the control plane.
  *
- * @param queuedCommands commands that may wait in one lane of the queue; beyond, new ones are
- *     refused
- * @param commandsPerRound commands that one round takes
- * @param entryTargetBytes size at which a transaction is cut, between objects. It counts each
- *     change alone: tasks share their strings in an entry, and take less than half of it
- * @param entryLimitBytes size that no entry exceeds; a command that needs more is refused
- * @param answerWithinMillis after this a waiting client is answered, whatever is known
- * @param stepDownAfterMillis a proposal without outcome for so long makes the leader give up
- * @param mostObjects so many services, tasks and the like; a command that wants more is refused
+ * @param queuedCommands the maximum of waiting commands per lane; more are refused
+ * @param commandsPerRound the maximum of commands in one round
+ * @param entryTargetBytes the size at which a transaction is split. Changes are measured singly, so
+ *     an entry of tasks, which share their strings, is less than half as large
+ * @param entryLimitBytes the maximum size of an entry; a command that needs more is refused
+ * @param answerWithinMillis the timeout for a waiting client
+ * @param stepDownAfterMillis the leader steps down if a proposal has no outcome for this long
+ * @param mostObjects the maximum of services, tasks and other objects that commands may create
  */
 public record ControlLimits(
     int queuedCommands,
@@ -21,18 +20,15 @@ public record ControlLimits(
     long answerWithinMillis,
     long stepDownAfterMillis,
     long mostObjects) {
-  /** What of the heap is not the state's: the server, the log, what is under way. */
+  /** Heap reserved for the server, the log and requests in progress. */
   private static final long HEAP_BESIDE_STATE = 64L << 20;
 
-  /**
-   * Of the heap, for each object. A service takes 2 KB, a task less; the rest is for a snapshot,
-   * which is several copies of everything.
-   */
+  /** A service takes 2 KB, a task less. The rest is for the copies that a snapshot makes. */
   private static final long HEAP_PER_OBJECT = 5 * 1024;
 
   private static final long LEAST_OBJECTS = 1_000;
 
-  /** What production runs with, but for the number of objects, which the heap bounds. */
+  /** The production limits, without a limit on objects; see {@link #forHeap}. */
   public static final ControlLimits DEFAULT =
       new ControlLimits(4096, 256, 320 * 1024, 2 * 1024 * 1024, 5_000, 15_000, Long.MAX_VALUE);
 
@@ -53,11 +49,7 @@ public record ControlLimits(
     }
   }
 
-  /**
-   * What production runs with: as many objects as a manager can hold, go through and load again.
-   *
-   * @param heapBytes that the JVM may take at most
-   */
+  /** Returns the production limits, with as many objects as fit into this maximum heap. */
   public static ControlLimits forHeap(long heapBytes) {
     long most = Math.max(LEAST_OBJECTS, (heapBytes - HEAP_BESIDE_STATE) / HEAP_PER_OBJECT);
     return new ControlLimits(

@@ -24,10 +24,9 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * One step of everything that decides. Confined to one thread, without clock, log or network: the
- * shell tells what happened ({@link #applied}, {@link #leading}, {@link #following}, {@link
- * #enqueue}, {@link #proposalDone}) and after that calls {@link #step}, which may give it a
- * transaction to propose.
+ * Runs commands and deciders in rounds. Confined to one thread, without clock, log or network: the
+ * caller reports events ({@link #applied}, {@link #leading}, {@link #following}, {@link #enqueue},
+ * {@link #proposalDone}) and then calls {@link #step}, which may return a transaction to propose.
  *
  * <p>Nothing is decided while a proposal of the term is unresolved: each round starts from a
  * committed state that holds all that this leader ever proposed. All times are cluster time in
@@ -51,7 +50,7 @@ public final class ControlPlane {
   private List<NodeId> fullDisks = List.of();
 
   /**
-   * A plane that does not lead yet.
+   * Creates the control plane of a manager that does not lead yet.
    *
    * @param deciders in the order in which they decide
    * @param size bytes that a change takes in an entry of the log
@@ -64,7 +63,7 @@ public final class ControlPlane {
     this.size = size;
   }
 
-  /** The newest state that was told. */
+  /** Returns the newest applied state. */
   public ClusterState state() {
     return state;
   }
@@ -83,7 +82,7 @@ public final class ControlPlane {
     fullDisks = List.copyOf(managers);
   }
 
-  /** An entry was applied, in the order of the log. */
+  /** Called for each applied entry, in log order. */
   public void applied(Applied entry) {
     state = entry.state();
     if (isLeading()) {
@@ -93,7 +92,7 @@ public final class ControlPlane {
     settleApplied();
   }
 
-  /** The state came from elsewhere than an entry: a snapshot, or a log that was replayed. */
+  /** Called when the state was replaced by a snapshot or a log replay. */
   public void restored(ClusterState restored) {
     state = restored;
     changed.addEverything();
@@ -102,8 +101,8 @@ public final class ControlPlane {
   }
 
   /**
-   * This node leads in {@code newTerm}, and an entry of that term is applied here. Entries of
-   * earlier terms are therefore applied or will never be.
+   * Called when this node leads in {@code newTerm}, and an entry of that term is applied here.
+   * Entries of earlier terms are therefore applied or will never be.
    */
   public void leading(long newTerm, long nowMillis) {
     term.filter(old -> old >= newTerm)
@@ -119,7 +118,7 @@ public final class ControlPlane {
     soft.newTerm(state, lastRoundMillis);
   }
 
-  /** This node does not lead any more. What was proposed still has its outcome to come. */
+  /** Called when this node no longer leads. Proposals in flight still get their outcome. */
   public void following() {
     term = Optional.empty();
     queue.stream().forEach(waiting -> waiting.giveUp(Undecided.LOST_LEADERSHIP));
@@ -127,13 +126,13 @@ public final class ControlPlane {
   }
 
   /**
-   * Lets a command wait for the next round. {@code answer} is called once, on this thread: with the
+   * Queues a command for the next round. {@code answer} is called once, on this thread: with the
    * result when its effects are applied here; or with a refusal; or after {@link
-   * ControlLimits#answerWithinMillis} with {@code context deadline exceeded}, when it may yet be
-   * done.
+   * ControlLimits#answerWithinMillis} with {@code context deadline exceeded}, although it may still
+   * be applied.
    *
-   * @param forwarded the request that it is, if another manager handed it on: kept in the state
-   *     with its effects, and answered from there when it comes again
+   * @param forwarded identifies a forwarded request. Its result is stored with its effects, and a
+   *     retry is answered from there
    */
   public <R> void enqueue(
       Command<R> command,
@@ -143,7 +142,7 @@ public final class ControlPlane {
     enqueue(Lane.OTHERS, command, answer, forwarded, nowMillis);
   }
 
-  /** The same, in that lane of the {@link CommandQueue}. */
+  /** Queues a command in the given lane of the {@link CommandQueue}. */
   <R> void enqueue(
       Lane lane,
       Command<R> command,
@@ -161,18 +160,18 @@ public final class ControlPlane {
   }
 
   /**
-   * The proposal of this number goes to the log, and the wait for a quorum begins. Else a leader
-   * that has decided for long would step down, and so would each next one.
+   * Starts a proposal's quorum timeout when it is handed to the log. If the time for deciding
+   * counted, a slow round would make one leader after another step down.
    */
   public void sent(long number, long nowMillis) {
     inFlight.forEach(round -> round.sent(number, nowMillis));
   }
 
-  /** How the proposal of this number ended; called once for each. */
+  /** Called once for each proposal, with its outcome. */
   public void proposalDone(long number, Outcome outcome) {
     Optional<InFlightRound> found = inFlight.stream().filter(f -> f.number() == number).findFirst();
     if (found.isEmpty()) {
-      return; // of a term that is over, and everybody has been answered
+      return; // from a past term, and all its clients have been answered
     }
     InFlightRound round = found.get();
     if (outcome instanceof Outcome.Committed committed) {
@@ -189,9 +188,9 @@ public final class ControlPlane {
   }
 
   /**
-   * Checks whether something is to be decided.
+   * Runs a round if one is due.
    *
-   * @param context whose cluster time is not below that of the newest applied entry
+   * @param context its cluster time must not be below that of the newest applied entry
    * @return what to propose now; empty if there is nothing, or if it has to wait
    */
   public Optional<Proposal> step(DecisionContext context) {
@@ -226,7 +225,7 @@ public final class ControlPlane {
     return Math.min(clocks, nextRoundMillis());
   }
 
-  /** Why this leader should let another one lead; the shell gives up leadership then. */
+  /** Returns why this leader should step down, if it should. The caller then resigns. */
   public Optional<String> reasonToStepDown(long nowMillis) {
     if (!isLeading()) {
       return Optional.empty();
@@ -289,7 +288,7 @@ public final class ControlPlane {
     inFlight.removeIf(round -> round.applied(state.appliedIndex()));
   }
 
-  // Deciding again is safe: nothing of it happened, and the deciders check the state alone.
+  // Deciding again is safe: the proposal had no effect, and deciders read only the state.
   private void drop(InFlightRound round, Rejection rejection) {
     inFlight.remove(round);
     changed.addEverything();

@@ -27,18 +27,18 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * The instants, kept in the state, at which a decision could differ without any event: when one has
- * passed, what it concerns is checked as if it had changed. Follows the state entry by entry, so
- * that it costs what changes. All are cluster time in milliseconds. Confined to one thread.
+ * An index of the deadlines stored in the state. When one passes, its object is marked dirty as if
+ * it had changed. The index is updated incrementally with each entry. All times are cluster time in
+ * milliseconds. Confined to one thread.
  */
 public final class Deadlines {
   private final TreeMap<Long, Set<ObjectRef>> due = new TreeMap<>();
   private final Map<ObjectRef, long[]> instants = new HashMap<>();
 
-  /** Services of which an update may be under way, and something has changed. */
+  /** The services whose rolling-update deadlines must be recomputed. */
   private final Set<ServiceId> changed = new HashSet<>();
 
-  /** Begins anew with this state. */
+  /** Rebuilds the index from this state. */
   public void restored(ClusterState state) {
     due.clear();
     instants.clear();
@@ -50,7 +50,6 @@ public final class Deadlines {
     changed.addAll(state.updatingServices());
   }
 
-  /** An entry was applied. */
   public void applied(List<ClusterEvent> events) {
     events.forEach(this::take);
   }
@@ -107,13 +106,13 @@ public final class Deadlines {
     changed.clear();
   }
 
-  /** The earliest one later than {@code afterMillis}; {@link Long#MAX_VALUE} if there is none. */
+  /** Returns the first deadline after {@code afterMillis}, or {@link Long#MAX_VALUE}. */
   public long next(ClusterState state, long afterMillis) {
     catchUp(state);
     return Optional.ofNullable(due.higherKey(afterMillis)).orElse(Long.MAX_VALUE);
   }
 
-  /** Marks in the draft what those concern that lie after the first instant, up to the other. */
+  /** Marks as dirty the objects with a deadline in {@code (afterMillis, untilMillis]}. */
   public void mark(Draft draft, long afterMillis, long untilMillis) {
     catchUp(draft.state());
     if (afterMillis < untilMillis) {

@@ -36,17 +36,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The one place that says who decides after whom. Each sees what those before it added. */
+/** Defines the order of the deciders. Each sees the changes of those before it. */
 public final class Deciders {
   private Deciders() {}
 
-  /** From who is there, to what should exist, to where it runs, to what may be forgotten. */
+  /** Returns all deciders: node status first, then orchestration, scheduling and clean-up. */
   public static List<Decider> inOrder(Dispatcher dispatcher, ControlLimits limits) {
     return inOrder(dispatcher, limits, dispatcher::isSettled);
   }
 
   /**
-   * @param isSettled whether the scheduler may begin; the simulation plants a mistake there
+   * @param isSettled whether the scheduler may begin; the simulation injects a bug here
    */
   public static List<Decider> inOrder(
       Dispatcher dispatcher, ControlLimits limits, Predicate<ClusterState> isSettled) {
@@ -66,7 +66,7 @@ public final class Deciders {
     return List.copyOf(all);
   }
 
-  /** Those that decide about tasks, which are all that a {@link Forecast} plays. */
+  /** Returns the deciders for tasks. A {@link Forecast} runs only these. */
   public static List<Decider> ofTasks(
       CronClock cron,
       Allocator allocator,

@@ -22,12 +22,12 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /**
- * What a request would cause, found by playing the real deciders forward on a copy of the state:
- * once with the request, and once without it if something is under way. It shares nothing with the
- * leader but the immutable state, so any thread may run it.
+ * Predicts a request's effects by running the real deciders on a copy of the state: once with the
+ * request, and once without it if something is under way. It shares nothing with the leader but the
+ * immutable state, so any thread may run it.
  */
 public final class Forecast {
-  /** Of the budget, for the future with the request; the rest is for the one without it. */
+  /** The share of the time budget for the run with the request. The baseline gets the rest. */
   private static final double FIRST_SHARE = 0.75;
 
   private final ClusterState state;
@@ -36,7 +36,7 @@ public final class Forecast {
   /**
    * What a forecast needs besides the state.
    *
-   * @param now the time at which the future begins
+   * @param now the start time of the simulation
    * @param takesTasks whether the node has a session with the leader, and its engine answers
    * @param size bytes that a change takes in an entry of the log
    * @param apiName the API's name of a record component
@@ -56,7 +56,7 @@ public final class Forecast {
   }
 
   /**
-   * What the command would cause.
+   * Predicts the command's effects.
    *
    * @throws RejectedException with the refusal that the leader would give
    */
@@ -71,7 +71,7 @@ public final class Forecast {
   }
 
   /**
-   * What would follow if nodes failed or joined.
+   * Predicts the effects of nodes failing or joining.
    *
    * @throws RejectedException if the question is faulty
    */
@@ -95,7 +95,7 @@ public final class Forecast {
             future::answers);
   }
 
-  /** Through a round of the leader's kind, so that its limits refuse what they would refuse. */
+  /** Decides the command in a real {@link Round}, so that the leader's limits apply. */
   private <R> Draft decided(Command<R> command, DecisionContext context) {
     List<Verdict<R>> answer = new ArrayList<>();
     WaitingCommand<R> waiting =

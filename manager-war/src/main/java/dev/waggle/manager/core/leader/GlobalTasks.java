@@ -16,7 +16,7 @@ import java.util.List;
 final class GlobalTasks {
   private GlobalTasks() {}
 
-  /** An upper bound that reads no node. */
+  /** Returns a cheap upper bound that ignores constraints. */
   static long atMost(ClusterState state) {
     return state.globalWeights().stream().mapToLong(Long::longValue).sum() * state.nodes().size();
   }
@@ -25,7 +25,7 @@ final class GlobalTasks {
     return state.globalWeights().keys().mapToLong(id -> of(state, id, nodes)).sum();
   }
 
-  /** 0 if there is no such global service. */
+  /** Returns 0 if there is no such global service. */
   static long of(ClusterState state, ServiceId id, List<Node> nodes) {
     return state
         .globalWeights()

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * What one round decided, on its way through the log: one transaction after the other.
+ * A round whose transactions are being written to the log, one at a time.
  *
  * <ul>
- *   <li>next → under way: proposed
- *   <li>under way → applied: committed, and its index is applied here
- *   <li>applied → next: there is another part; the waiting are answered after the first
- *   <li>under way → lost: nobody knows; nothing is decided in this term any more
+ *   <li>next → under way: the transaction is proposed
+ *   <li>under way → applied: it is committed and applied here
+ *   <li>applied → next: another transaction follows; clients are answered after the first
+ *   <li>under way → lost: the outcome is unknown, so nothing more is decided in this term
  * </ul>
  */
 final class InFlightRound {
@@ -36,7 +36,7 @@ final class InFlightRound {
     this.isSplit = parts.size() > 1;
   }
 
-  /** Whether it takes more than one entry. */
+  /** Returns whether the round needs more than one log entry. */
   boolean isSplit() {
     return isSplit;
   }
@@ -65,7 +65,7 @@ final class InFlightRound {
     return new Proposal(asNumber, parts.removeFirst());
   }
 
-  /** That proposal reached the log only now: deciding it took so long. */
+  /** Restarts the timeout when the proposal reaches the log, to exclude the time to decide. */
   void sent(long asNumber, long nowMillis) {
     if (number == asNumber) {
       sinceMillis = nowMillis;
@@ -76,7 +76,7 @@ final class InFlightRound {
     committedIndex = OptionalLong.of(index);
   }
 
-  /** Goes on if its part is applied; says whether nothing is left to do. */
+  /** Advances if the current transaction is applied. Returns whether the round is complete. */
   boolean applied(long appliedIndex) {
     if (!underWay || committedIndex.isEmpty() || committedIndex.getAsLong() > appliedIndex) {
       return false;
@@ -99,7 +99,7 @@ final class InFlightRound {
     return lost;
   }
 
-  /** When its term must end if no outcome comes; at once if none will. */
+  /** Returns when the leader must step down without an outcome; at once if it is unknown. */
   long stepDownAt(ControlLimits limits) {
     if (!underWay) {
       return Long.MAX_VALUE;

@@ -40,9 +40,9 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
 /**
- * All that a manager does to lead: the decisions, the sessions of agents, the judgement of silent
- * nodes. Its driver tells what happened, takes a {@link #turn} after that, and carries out what the
- * turn answers. While another manager leads it is told and takes turns, too, so that it is ready.
+ * The leader's logic: the control plane, the agents' sessions and failure detection. The driver
+ * reports events, then calls {@link #turn}, and carries out the result. Followers drive it too, so
+ * that they are ready to take over.
  *
  * <p>Confined to one thread, without clock, network, log or thread of its own: production and the
  * simulation both drive this class. {@code nowMillis} is cluster time ({@link ClusterClock}).
@@ -58,20 +58,16 @@ public final class Leader {
   /**
    * What the driver has to do now.
    *
-   * @param probes to be sent, whose results are told by {@link #probed}
+   * @param probes the probes to send; their results go to {@link #probed}
    * @param stepDown why another manager should lead
-   * @param listens whether to tell by {@link #heardByLog} which managers the log hears
+   * @param listens whether to pass the reachable managers to {@link #heardByLog}
    * @param againAtMillis the latest time for the next turn, if nothing happens before; may lie in
    *     the past
    */
   public record Turn(
       List<ProbeRequest> probes, Optional<String> stepDown, boolean listens, long againAtMillis) {}
 
-  /**
-   * A leader of these parts; the simulation plants its mistakes in them.
-   *
-   * @param plane whose deciders ask {@code dispatcher}
-   */
+  /** Lets the simulation inject faulty parts. The plane must use the same dispatcher. */
   public Leader(Dispatcher dispatcher, ControlPlane plane) {
     this.dispatcher = dispatcher;
     this.plane = plane;
@@ -79,7 +75,7 @@ public final class Leader {
   }
 
   /**
-   * The leader of production, which does not lead yet.
+   * Creates the production instance, initially as a follower.
    *
    * @param self the node that this manager runs on
    * @param size bytes that a change takes in an entry of the log
@@ -92,10 +88,10 @@ public final class Leader {
   }
 
   /**
-   * Decides what is to be decided, and tells agents what is new.
+   * Runs a round if one is due, and sends the agents their changes.
    *
-   * @param log gets the proposal, if there is one, before agents are told anything: the other
-   *     managers write it down meanwhile. {@link #proposalDone} tells its outcome, after this call
+   * @param log gets the proposal, if any, first, so that replication overlaps with the sends. Its
+   *     outcome must be passed to {@link #proposalDone} after this call
    */
   public Turn turn(DecisionContext context, Consumer<Proposal> log) {
     long now = context.clusterMillis();
@@ -133,7 +129,7 @@ public final class Leader {
     plane.sent(number, nowMillis);
   }
 
-  /** An entry was applied, in the order of the log. */
+  /** Called for each applied entry, in log order. */
   public void applied(Applied entry) {
     plane.applied(entry);
     feeds.applied(entry);
@@ -142,13 +138,13 @@ public final class Leader {
     }
   }
 
-  /** The state came from elsewhere than an entry. */
+  /** Called when the state was replaced by a snapshot. */
   public void restored(ClusterState state) {
     plane.restored(state);
     feeds.restored();
   }
 
-  /** This manager leads, and an entry of the term is applied here. */
+  /** Called when this manager leads and has applied an entry of its term. */
   public void leading(long term, long nowMillis) {
     feeds.newTerm(term);
     dispatcher.inTerm(term);
@@ -157,18 +153,18 @@ public final class Leader {
     plane.leading(term, nowMillis);
   }
 
-  /** This manager does not lead any more; the next turn closes the streams. */
+  /** Called when this manager no longer leads. The next turn closes the streams. */
   public void following() {
     plane.following();
   }
 
-  /** How the proposal of this number ended; told once for each. */
+  /** Called once for each proposal, with its outcome. */
   public void proposalDone(long number, Outcome outcome) {
     plane.proposalDone(number, outcome);
   }
 
   /**
-   * The log hears these managers now.
+   * Reports the managers that are reachable over Raft.
    *
    * @param processMillis a clock of the process, which unlike cluster time never jumps
    */
@@ -192,7 +188,7 @@ public final class Leader {
 
   // --- agents
 
-  /** A command that a node asks for. It pays first, because even a refusal is a log entry. */
+  /** Submits a node's command. The budget is charged first, since even a refusal is costly. */
   public <R> void submitFor(
       NodeId node,
       WriteBudget.Cost cost,
@@ -234,7 +230,7 @@ public final class Leader {
       answer.accept(Verdict.refused(WriteBudget.SPENT));
       return;
     }
-    // The steps are written at once. Without an acknowledgement the agent sends the rest again.
+    // State changes are written at once. Withholding the ack makes the agent resend the rest.
     boolean[] postponed = {false};
     plane.enqueue(
         Lane.REPORTS,
@@ -246,7 +242,7 @@ public final class Leader {
         nowMillis);
   }
 
-  /** Takes a heartbeat; a manager that does not lead has no session. */
+  /** Processes a heartbeat. Only the leader has sessions. */
   public Dispatcher.Heard heartbeat(
       NodeId node, SessionId session, Heartbeat beat, long nowMillis) {
     if (!plane.isLeading()) {
@@ -266,8 +262,8 @@ public final class Leader {
   }
 
   /**
-   * Takes the heartbeats that have waited, each as of its arrival. This must precede every turn, or
-   * their nodes would seem late.
+   * Processes the queued heartbeats, each as of its arrival. This must precede every turn, or their
+   * nodes would seem late.
    */
   public void heartbeats(
       Collection<UnreadBeats.Unread> unread, long processMillis, long nowMillis) {
@@ -277,7 +273,7 @@ public final class Leader {
     }
   }
 
-  /** Each heartbeat repeats them until they are written. */
+  /** A failure needs no retry: each heartbeat repeats the outcomes until they are stored. */
   private void store(NodeId node, List<VolumeOutcome> outcomes, long nowMillis) {
     if (VolumeOutcomes.hasNews(state(), node, outcomes) && storingOutcomes.add(node)) {
       submitFor(
@@ -289,7 +285,7 @@ public final class Leader {
     }
   }
 
-  /** A total that is not written comes again with the next question. */
+  /** A failed write needs no retry: the next question repeats the total of removed images. */
   private void answer(NodeId node, ImageQuestion question, long nowMillis) {
     if (feeds.answer(node, question, state())
         && ImageCleanup.isNews(state(), node, question.removed())) {
@@ -305,8 +301,7 @@ public final class Leader {
   /**
    * Sends the session's assignments from now on, the complete set first.
    *
-   * @param answer told before the first message whether it is the node's session; if not, nothing
-   *     is sent
+   * @param answer called first, with whether the session is current; if not, nothing is sent
    */
   public void stream(NodeId node, SessionId session, Stream stream, Consumer<Boolean> answer) {
     boolean known = plane.isLeading() && dispatcher.isCurrent(node, session);
@@ -316,19 +311,17 @@ public final class Leader {
     }
   }
 
-  /** Ends all streams. */
   public void closeStreams() {
     feeds.closeAll();
   }
 
-  /** What came of a probe. */
   public void probed(ProbeResult result) {
     dispatcher.probeResult(result);
   }
 
-  // --- what is known here
+  // --- queries
 
-  /** The newest state that was told. */
+  /** Returns the newest applied state. */
   public ClusterState state() {
     return plane.state();
   }
@@ -337,7 +330,7 @@ public final class Leader {
     return plane.isLeading();
   }
 
-  /** How nodes are to be shown where that differs from what is written. */
+  /** Returns the live node statuses that differ from the stored ones. */
   public SortedMap<NodeId, ShownStatus> shown() {
     return plane.isLeading() ? dispatcher.shown(plane.state()) : new TreeMap<>();
   }

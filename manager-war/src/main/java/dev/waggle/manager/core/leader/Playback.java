@@ -31,14 +31,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One future, played on a copy of the state in virtual time: the leader's rounds with deciders of
- * its own, and {@link IdealAgents}. Only services in play ({@link ForecastTrace}) move. The others
- * stand still, but for tasks that were told to stop, whose room is about to be free.
+ * Simulates the leader's rounds on a copy of the state in virtual time, with its own deciders and
+ * {@link IdealAgents}. Only the affected services ("in play", see {@link ForecastTrace}) advance.
+ * Others are frozen, except that their stopping tasks end and free their resources.
  */
 final class Playback {
   private static final int MOST_ROUNDS = 2_000;
 
-  /** Fewer than the tasks that an orchestrator creates before it leaves the rest to later. */
+  /** Less than the number of tasks that an orchestrator creates in one round. */
   private static final int FEW_CHANGES = 1_000;
 
   private final Forecast.Surroundings around;
@@ -66,7 +66,7 @@ final class Playback {
     deciders = newDeciders();
   }
 
-  /** A node that the question adds answers, too. */
+  /** Returns whether the node takes tasks. Nodes added by a what-if always do. */
   boolean answers(NodeId node) {
     return first
         .nodes()
@@ -91,22 +91,18 @@ final class Playback {
     return trace;
   }
 
-  /** Whether something was under way when the play began, so that it may go on unasked. */
+  /** Returns whether work was pending at the start, which would continue without the request. */
   boolean wasBusy() {
     return foundWork || !trace.beganAtRest();
   }
 
-  /** Only notes what the draft does: nobody decides after it. */
+  /** Applies the draft without running any decider, as in a swarm that has lost its quorum. */
   void withoutLeader(Draft asked) {
     trace.asked(asked);
     apply(asked);
   }
 
-  /**
-   * Plays what follows from the draft.
-   *
-   * @param share of the budget after which no round begins
-   */
+  /** Simulates the draft's effects, starting rounds until {@code share} of the budget is used. */
   void play(Draft asked, double share) {
     trace.asked(asked);
     warmUp();
@@ -121,7 +117,7 @@ final class Playback {
     trace.end(ending.get(), context.clusterMillis());
   }
 
-  /** Plays what these services do unasked. */
+  /** Simulates these services without any request, as the baseline. */
   void playOnly(Set<ServiceId> services) {
     Draft draft = new Draft(first);
     for (ServiceId id : services) {
@@ -134,8 +130,8 @@ final class Playback {
   }
 
   /**
-   * The leader's deciders remember which nodes were there and which tasks wait for what. These
-   * learn it in a round on the state as it is, which should decide nothing.
+   * Runs a round on the unchanged state, which should decide nothing. It fills the deciders' caches
+   * of nodes and waiting tasks, as the leader's are filled.
    */
   private void warmUp() {
     Draft idle = new Draft(first);
@@ -147,7 +143,7 @@ final class Playback {
     deciders.forEach(decider -> decider.decide(idle, context));
     if (!idle.isUnchanged()) {
       foundWork = true;
-      deciders = newDeciders(); // what they remember now was never applied
+      deciders = newDeciders(); // their caches hold changes that were never applied
     }
     for (Task task : first.tasks()) {
       if (IdealAgents.isStopping(task)) {
@@ -157,7 +153,7 @@ final class Playback {
     foundWork |= nextMillis() != Long.MAX_VALUE;
   }
 
-  /** One more round, at the next instant at which something happens; or why there is none. */
+  /** Runs a round at the time of the next event, or returns why the simulation ends. */
   private Optional<Ending> step(boolean mayGoOn) {
     long next = nextMillis();
     if (next == Long.MAX_VALUE && events.isEmpty()) {
@@ -182,8 +178,8 @@ final class Playback {
   }
 
   /**
-   * The leader checks its own changes in a round of their own. If they are few and only bind or
-   * stop tasks, it decides nothing there: that round is saved, and the next one sees them.
+   * Returns whether to skip the round in which the leader rechecks its own changes. A few changes
+   * that only assign or stop tasks cause nothing there, and the next round still sees them.
    */
   private boolean mayWait() {
     return events.size() < FEW_CHANGES
@@ -237,7 +233,7 @@ final class Playback {
       StoredObject object = event.after().or(event::before).orElseThrow();
       if (!(object instanceof Task task)) {
         events.add(event);
-        // Not a lost node's: that its tasks are orphaned a day later is no news for a plan.
+        // Skip node deadlines: orphaning a lost node's tasks a day later is not part of a plan.
         deadlines.applied(object instanceof Service ? List.of(event) : List.of());
       } else if (task.serviceId().filter(trace::isInPlay).isPresent()) {
         events.add(event);
@@ -247,7 +243,7 @@ final class Playback {
     }
   }
 
-  /** What was under way in the service goes on. */
+  /** Resumes the pending work of a service that was frozen. */
   private void bringIntoPlay(ServiceId service) {
     state.services().get(service).ifPresent(found -> deadlines.applied(List.of(unchanged(found))));
     for (Task task : state.tasksOf(service)) {

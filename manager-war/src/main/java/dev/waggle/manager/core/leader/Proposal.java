@@ -2,9 +2,5 @@ package dev.waggle.manager.core.leader;
 
 import dev.waggle.manager.core.state.Transaction;
 
-/**
- * What the shell hands to the log next.
- *
- * @param number names the proposal when its outcome comes back; never used twice
- */
+/** A transaction for the log. The unique {@code number} matches it with its outcome. */
 public record Proposal(long number, Transaction transaction) {}

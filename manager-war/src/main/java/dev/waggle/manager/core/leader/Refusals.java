@@ -4,12 +4,12 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
 import java.util.List;
 
-/** Answers to those whose command cannot be decided. */
+/** The rejections that the control plane itself returns. */
 final class Refusals {
   static final Rejection TOO_LARGE =
       new Rejection.ByStore(StoreCode.UNKNOWN, "raft: raft message is too large and can't be sent");
 
-  /** A request that was sent twice, when its first answer cannot be told again. */
+  /** For a retried request that was applied, but whose result cannot be rebuilt. */
   static final Rejection DONE_BEFORE =
       new Rejection.ByStore(
           StoreCode.UNKNOWN,

@@ -15,8 +15,8 @@ import java.util.Set;
 
 /**
  * One round of deciding: the waiting commands in the order of their queue, then the deciders in
- * their fixed order. Its effects are one transaction, or several where one would be too large; each
- * command's effects stand in the first.
+ * their fixed order. Its effects are one transaction, or several where one would be too large; all
+ * commands' effects are in the first.
  */
 final class Round {
   private final ControlLimits limits;
@@ -59,7 +59,7 @@ final class Round {
     }
   }
 
-  /** The transactions of the round; none if nothing is to be done and nobody waits. */
+  /** Runs the deciders. Returns no transaction if nothing changed and no client waits. */
   List<Transaction> decide(List<Decider> deciders, long term) {
     Set<ObjectRef> commanded = new LinkedHashSet<>();
     draft.unorderedChanges().forEach(change -> commanded.add(change.ref()));
@@ -71,18 +71,17 @@ final class Round {
     return cut(whole.withDecidedAt(context.wallClock()), commanded);
   }
 
-  /** What the commands that were taken have written. */
   Draft draft() {
     return draft;
   }
 
-  /** Commands of this round, to be answered when its last transaction is applied. */
+  /** Returns this round's commands, which are answered when its first transaction is applied. */
   List<WaitingCommand<?>> decided() {
     return List.copyOf(decided);
   }
 
-  // Even without effects there is one transaction where somebody waits: a refusal is as good as the
-  // state it was decided on, and only a majority can tell that this leader was not deposed.
+  // If a client waits, even an empty transaction is proposed. A refusal is valid only if the state
+  // was current, so a majority must confirm that this leader was not deposed.
   private List<Transaction> cut(Transaction whole, Set<ObjectRef> commanded) {
     List<Change> first = new ArrayList<>();
     List<Change> rest = new ArrayList<>();
@@ -93,7 +92,7 @@ final class Round {
     List<Transaction> parts = new ArrayList<>();
     List<Change> part = first;
     for (Change change : rest) {
-      // A volume's pin follows from a command only in this round, so it must not be lost alone.
+      // Keep nodes in the commands' entry: a volume's pin is derived only in this round.
       boolean goesWithCommands =
           parts.isEmpty() && !commanded.isEmpty() && change.ref().kind() == ObjectKind.NODE;
       long most = goesWithCommands ? limits.entryLimitBytes() : limits.entryTargetBytes();

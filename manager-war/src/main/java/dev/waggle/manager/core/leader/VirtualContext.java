@@ -4,9 +4,9 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.Ids;
 import java.time.Instant;
 
-/** The time of a forecast, which jumps, and its ids, which are the same in each run. */
+/** A forecast's context, with virtual time and deterministic ids. */
 final class VirtualContext implements DecisionContext {
-  /** Odd, so no two numbers give the same product. Tables are slow if ids begin alike. */
+  /** Spreads the ids, since tables are slow with common prefixes. Odd, so ids stay unique. */
   private static final long SCATTER = 0x9E3779B97F4A7C15L;
 
   private final DecisionContext real;

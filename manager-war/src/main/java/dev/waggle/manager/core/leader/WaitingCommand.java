@@ -10,7 +10,7 @@ import dev.waggle.manager.core.state.decision.Verdict;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A command from its arrival to its one answer. */
+/** A queued command and its callback, which is called exactly once. */
 final class WaitingCommand<R> {
   private final Command<R> command;
   private final Consumer<Verdict<R>> answer;
@@ -30,7 +30,7 @@ final class WaitingCommand<R> {
     this.deadlineMillis = deadlineMillis;
   }
 
-  /** The draft to go on with: with the effects if accepted, else the one that was given. */
+  /** Decides the command. The returned draft has its effects only if it was accepted. */
   Draft decide(Draft draft, DecisionContext context, Capacity capacity) {
     Optional<AnsweredRequest> before = forwarded.flatMap(request -> draft.answered(request.id()));
     if (before.isPresent()) {
@@ -63,15 +63,14 @@ final class WaitingCommand<R> {
         .orElseGet(() -> Verdict.refused(Refusals.REFUSED_BEFORE));
   }
 
-  // The copy that was sent first may still be on its way here, and must not be done after this no.
+  // Record the refusal: the first attempt may still arrive, and must not be applied then.
   private static Draft closed(Draft draft, ForwardedRequest refused) {
     Draft closed = draft.fork();
     closed.answer(new AnsweredRequest(refused.id(), Optional.empty()));
     return closed;
   }
 
-  // A command that breaks must not take the leader down with it, nor the next one, to which the
-  // client would send it again.
+  // A command that throws must not bring down this leader, nor the next one on a retry.
   private Verdict<R> decideOn(Draft attempt, DecisionContext context) {
     try {
       return command.decide(attempt, context);
@@ -80,7 +79,7 @@ final class WaitingCommand<R> {
     }
   }
 
-  /** Its effects do not fit into an entry of the log. */
+  /** Replaces the verdict, for a command whose effects do not fit into a log entry. */
   void refuse(Rejection rejection) {
     verdict = Optional.of(Verdict.refused(rejection));
   }
@@ -93,12 +92,12 @@ final class WaitingCommand<R> {
     return deadlineMillis;
   }
 
-  /** Tells what was decided: the round has committed and is applied. */
+  /** Delivers the verdict, once the round is committed and applied. */
   void settle() {
     give(verdict.orElseThrow(() -> new AssertionError("settled before it was decided")));
   }
 
-  /** Tells why there is no result; a command that has its answer keeps it. */
+  /** Delivers a rejection, unless the command has already been answered. */
   void giveUp(Rejection rejection) {
     give(Verdict.refused(rejection));
   }

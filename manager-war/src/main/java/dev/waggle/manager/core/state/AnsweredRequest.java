@@ -3,7 +3,7 @@ package dev.waggle.manager.core.state;
 import java.util.Optional;
 
 /**
- * A forwarded request that has its answer, so that it is not carried out when it comes again.
+ * The stored result of a forwarded request, which keeps a retry from being applied twice.
  *
  * @param requestId chosen at random by the manager that forwarded it
  * @param result the command's result as text; empty if it was refused for good

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The result of applying one entry.
  *
  * @param voidReason why the entry had no effect, the same text on every replica
- * @param decidedAt the leader's wall clock, for show
+ * @param decidedAt the leader's wall clock, for display only
  */
 public record Applied(
     ClusterState state,
@@ -19,7 +19,7 @@ public record Applied(
     events = List.copyOf(events);
   }
 
-  /** Of an entry that does not say when it was decided. */
+  /** Creates a result without a decision time. */
   public Applied(ClusterState state, Optional<String> voidReason, List<ClusterEvent> events) {
     this(state, voidReason, events, Optional.empty());
   }

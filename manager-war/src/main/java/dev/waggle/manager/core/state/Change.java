@@ -15,8 +15,8 @@ public sealed interface Change {
   long priorVersion();
 
   /**
-   * Who asked for it, as {@code uid 0 @ <node id>}, {@code node <node id>} or the label of a
-   * policy; empty where a decider alone was at work. Only shown, never compared.
+   * Returns the change's author: {@code uid 0 @ <node id>}, {@code node <node id>} or the label of
+   * a policy; empty for a decider's own change. Only shown, never compared.
    */
   Optional<String> by();
 
@@ -26,7 +26,7 @@ public sealed interface Change {
       requireVersion(priorVersion);
     }
 
-    /** That nobody in particular asked for. */
+    /** Creates a change without an author. */
     public Put(StoredObject object, long priorVersion) {
       this(object, priorVersion, Optional.empty());
     }
@@ -44,7 +44,7 @@ public sealed interface Change {
       requireVersion(priorVersion);
     }
 
-    /** That nobody in particular asked for. */
+    /** Creates a change without an author. */
     public Remove(ObjectKind kind, String key, long priorVersion) {
       this(kind, key, priorVersion, Optional.empty());
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param index log index of the entry
  * @param before the object as it was, empty when created
  * @param after the object as it is, empty when removed
- * @param by who asked for it, if anybody did
+ * @param by the change's author, if any
  */
 public record ClusterEvent(
     long index,
@@ -19,7 +19,7 @@ public record ClusterEvent(
     Optional<StoredObject> before,
     Optional<StoredObject> after,
     Optional<String> by) {
-  /** Whether somebody asked for it, and not a decider or a policy. */
+  /** Returns whether a user or node requested the change, not a decider or a policy. */
   public boolean isAsked() {
     return by.filter(who -> !Label.isKey(who)).isPresent();
   }

@@ -34,12 +34,12 @@ import java.util.stream.Stream;
  */
 public final class ClusterState {
   /**
-   * So many bytes of secrets and configs take what an object takes: they are in memory up to five
-   * times, in the state, the log, and a snapshot on its way.
+   * The bytes of secrets and configs that count as one object. They are in memory up to five times:
+   * in the state, the log, and a snapshot in transit.
    */
   private static final long PAYLOAD_OF_OBJECT = 1_024;
 
-  /** The same of long specs, which are in the state three times: the old, the new, the tasks'. */
+  /** The spec characters that count as one object. A spec is stored up to three times. */
   private static final long TEXT_OF_OBJECT = 512;
 
   final Position position;
@@ -137,7 +137,7 @@ public final class ClusterState {
     return tables.of(ObjectKind.STACK_REVISION);
   }
 
-  /** Newest first. */
+  /** Returns the stack's revisions, newest first. */
   public List<StackRevision> revisionsOf(String stack) {
     return stackRevisions()
         .from(stack + "/")
@@ -165,7 +165,7 @@ public final class ClusterState {
     return serviceIndexes.byStack().count(stack) > 0;
   }
 
-  /** Who holds which subnets, addresses and ports. */
+  /** Returns the allocated subnets, addresses and ports. */
   public Holdings holdings() {
     return holdings;
   }
@@ -176,9 +176,7 @@ public final class ClusterState {
         .flatMap(id -> retainedSpecs().get(RetainedSpec.key(id, task.bookkeeping().specVersion())));
   }
 
-  /**
-   * The same with the swarm's present defaults. Only a container that is yet to be made gets them.
-   */
+  /** Returns the task's spec with the swarm's current defaults, which affect new containers. */
   public Optional<RetainedSpec> specWithDefaultsOf(Task task) {
     Optional<Driver> logs = cluster().flatMap(swarm -> swarm.spec().defaultLogDriver());
     return specOf(task)
@@ -192,7 +190,7 @@ public final class ClusterState {
 
   /** Tasks of the service, in the order of their ids. */
   public List<Task> tasksOf(ServiceId service) {
-    // To look a task up costs as much as to pass several.
+    // For a large service, scanning all tasks is cheaper than looking each one up.
     return taskCountOf(service) > tasks().size() / 4
         ? tasks().stream()
             .filter(task -> task.serviceId().filter(service::equals).isPresent())
@@ -200,7 +198,7 @@ public final class ClusterState {
         : streamTasksOf(service).toList();
   }
 
-  /** The same for a search, which reads no more than it needs. */
+  /** Returns the service's tasks lazily, for searches that stop early. */
   public Stream<Task> streamTasksOf(ServiceId service) {
     return taskIndexes.byService().get(service).map(id -> tasks().get(id).orElseThrow());
   }
@@ -214,7 +212,7 @@ public final class ClusterState {
     return slotsOf(service).in(slot).stream().map(id -> tasks().get(id).orElseThrow()).toList();
   }
 
-  /** The kept specs of the service, be it removed. */
+  /** Returns the service's retained specs, even if the service was removed. */
   public Stream<RetainedSpec> specsOf(ServiceId service) {
     String prefix = service.value() + ".";
     return retainedSpecs()
@@ -223,7 +221,7 @@ public final class ClusterState {
         .map(Map.Entry::getValue);
   }
 
-  /** Those of {@link #unassignedTasks} that are of the service. */
+  /** Returns the service's {@link #unassignedTasks}. */
   public List<Task> unassignedTasksOf(ServiceId service) {
     Table<TaskId, Task> all = taskIndexes.unassigned();
     return (all.size() < taskCountOf(service)
@@ -242,12 +240,12 @@ public final class ClusterState {
     return List.copyOf(taskIndexes.byNode().on(node));
   }
 
-  /** The node with its tasks, to be compared with what it was or will be; empty if unknown. */
+  /** Returns a handle for detecting changes of the node or its tasks; empty if unknown. */
   public Optional<NodeContent> contentOf(NodeId node) {
     return nodes().get(node).map(found -> new NodeContent(found, taskIndexes.byNode().stamp(node)));
   }
 
-  /** How many tasks are bound to the node, wanted and have not ended; kept with each change. */
+  /** Returns the number of the node's tasks that should run and have not ended, in O(1). */
   public int activeTasksOn(NodeId node) {
     return taskIndexes.byNode().activeOn(node);
   }
@@ -272,7 +270,7 @@ public final class ClusterState {
     return List.copyOf(taskIndexes.moving().values());
   }
 
-  /** Whether it is the old task of a move that is under way. */
+  /** Returns whether the task is being replaced by a move to another node. */
   public boolean isMovingAway(Task task) {
     return taskIndexes.byMovedFrom().count(task.id()) > 0;
   }
@@ -296,7 +294,7 @@ public final class ClusterState {
     return serviceIndexes.updating();
   }
 
-  /** The service of this name, without regard to case; the store keeps names unique so. */
+  /** Finds a service by name, ignoring case. Names are unique regardless of case. */
   public Optional<Service> serviceNamed(String name) {
     return serviceIndexes.byName().get(NameKey.of(name)).findFirst().flatMap(services()::get);
   }
@@ -330,9 +328,7 @@ public final class ClusterState {
     return !secretIndex.byRegistry().isEmpty();
   }
 
-  /**
-   * The current secret for this prefix. Of several that an older version took, the first by name.
-   */
+  /** Returns the current secret for a registry prefix; of legacy duplicates, the first by name. */
   public Optional<Secret> registrySecret(String prefix) {
     return secretIndex
         .byRegistry()
@@ -341,37 +337,37 @@ public final class ClusterState {
         .min(Comparator.comparing(Secret::name));
   }
 
-  /** The secrets whose name a newer one has, in the order of names and ids. */
+  /** Returns the secrets replaced by a newer one of the same name, sorted by name and id. */
   public List<Secret> supersededSecrets() {
     return secretIndex.allSuperseded().flatMap(id -> secrets().get(id).stream()).toList();
   }
 
-  /** The same of configs. */
+  /** Returns the configs replaced by a newer one of the same name. */
   public List<Config> supersededConfigs() {
     return configIndex.allSuperseded().flatMap(id -> configs().get(id).stream()).toList();
   }
 
-  /** What all secrets and configs take, as {@link PayloadSize} counts. */
+  /** Returns the total {@link PayloadSize} of all secrets and configs. */
   public long payloadBytes() {
     return secretIndex.bytes() + configIndex.bytes();
   }
 
-  /** Objects that clients made, with the tasks that there are; a large one counts as several. */
+  /** Counts user-created objects and existing tasks. A large object counts as several. */
   public long objectsHeld() {
     return objectsMade() + tasks().size();
   }
 
-  /** The same with the tasks that the replicated services and jobs are meant to have. */
+  /** Counts user-created objects and the desired tasks of replicated services and jobs. */
   public long objectsWanted() {
     return objectsMade() + serviceIndexes.wantedTasks();
   }
 
-  /** The networks of all tasks. Each is a copy, as large as an object. */
+  /** Counts the tasks' network attachments. Each is a copy as large as an object. */
   public long attachmentsHeld() {
     return taskIndexes.attachments();
   }
 
-  /** For each global service or job, as how many objects one of its tasks counts. */
+  /** Returns the weight of one task, in objects, for each global service or job. */
   public Table<ServiceId, Long> globalWeights() {
     return serviceIndexes.onNodes();
   }
@@ -396,7 +392,6 @@ public final class ClusterState {
     return ids.flatMap(id -> services().get(id).stream()).toList();
   }
 
-  /** The object that the reference names. */
   public Optional<StoredObject> find(ObjectRef ref) {
     return tables.find(ref);
   }
@@ -411,7 +406,6 @@ public final class ClusterState {
     return tables.objects();
   }
 
-  /** What a snapshot of this state holds. */
   public Snapshot snapshot() {
     return new Snapshot(
         position.index, position.term, position.clusterMillis, requests.all(), objects().toList());

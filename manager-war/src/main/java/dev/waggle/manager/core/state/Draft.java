@@ -40,7 +40,7 @@ public final class Draft {
   private final Set<ServiceId> writtenServices = new HashSet<>();
   private final Map<ServiceId, DataHint> dataHints = new HashMap<>();
 
-  /** Of earlier rounds; one list for all forks. */
+  /** The events since the last round. All forks share this list. */
   private final List<ClusterEvent> events;
 
   private boolean everything;
@@ -92,7 +92,7 @@ public final class Draft {
     }
   }
 
-  /** The same for many tasks, one after the other, with one new state for all of them. */
+  /** Puts many tasks, and builds the new state only once. */
   public void putTasks(List<Task> tasks) {
     StateBuilder next = new StateBuilder(working);
     for (Task task : tasks) {
@@ -140,7 +140,7 @@ public final class Draft {
     remove(ObjectRef.of(object));
   }
 
-  /** Runs a decision whose changes are noted as asked for by {@code who}. */
+  /** Runs a decision, and attributes its changes to {@code who}. */
   public <T> T onBehalfOf(String who, Supplier<T> decision) {
     actor = Optional.of(who);
     try {
@@ -150,12 +150,12 @@ public final class Draft {
     }
   }
 
-  /** Who has asked for the decision that runs. */
+  /** Returns the caller of the current decision. */
   public Optional<String> actor() {
     return actor;
   }
 
-  /** Runs a decision whose changes are noted as those of the policy with that label. */
+  /** Runs a decision, and attributes its changes to the policy with that label. */
   public void byPolicy(Label label, Runnable decision) {
     policy = Optional.of(label.key());
     try {
@@ -165,7 +165,7 @@ public final class Draft {
     }
   }
 
-  // What a decider adds to an object that somebody changed in this round is still that one's doing.
+  // If a decider amends an object that a caller changed in this round, the caller stays the author.
   private Optional<String> by(Optional<Change> earlier) {
     return actor
         .filter(any -> policy.isEmpty())
@@ -188,12 +188,12 @@ public final class Draft {
     return Change.versionOf(base.find(ref));
   }
 
-  /** Say that the service must be checked in this round. */
+  /** Marks the service to be checked in this round. */
   public void markDirty(ServiceId service) {
     marks.add(service);
   }
 
-  /** Say that a client has written the service in this round, if only as it was. */
+  /** Records that a client has written the service in this round, even if unchanged. */
   public void markWritten(ServiceId service) {
     writtenServices.add(service);
   }
@@ -202,7 +202,7 @@ public final class Draft {
     return Collections.unmodifiableSet(writtenServices);
   }
 
-  /** Say what a deploy has learned of the service's data, for the tasks that this round makes. */
+  /** Records where a deploy found the service's data, for this round's new tasks. */
   public void markSearched(ServiceId service, DataHint hint) {
     dataHints.put(service, hint);
   }
@@ -211,23 +211,23 @@ public final class Draft {
     return dataHints.getOrDefault(service, DataHint.NONE);
   }
 
-  /** Say that the node must be checked in this round. */
+  /** Marks the node to be checked in this round. */
   public void markDirty(NodeId node) {
     marks.add(node);
   }
 
-  /** Mark what an event of an earlier round concerns. */
+  /** Marks the objects that an event of an earlier round affects. */
   public void markDirty(ClusterEvent event) {
     touch(event.before(), event.after());
     events.add(event);
   }
 
-  /** Say that what the object concerns must be checked in this round, as if it had changed. */
+  /** Marks the object as if it had changed. */
   public void markDirty(StoredObject object) {
     marks.add(object);
   }
 
-  /** Say that all there is must be checked: nobody can tell what has changed. */
+  /** Marks all services and nodes, for when it is unknown what has changed. */
   public void markEverything() {
     everything = true;
     working.services().keys().forEach(this::markDirty);
@@ -240,7 +240,7 @@ public final class Draft {
     return !marks.services.isEmpty() || !marks.dirtyNodes.isEmpty();
   }
 
-  /** Whether more may have changed than the draft can name. */
+  /** Returns whether {@link #markEverything} was called, so the events are incomplete. */
   public boolean isAboutEverything() {
     return everything;
   }
@@ -250,7 +250,7 @@ public final class Draft {
     after.ifPresent(marks::add);
   }
 
-  /** Say that commands wait for the next round, so that this one should be short. */
+  /** Asks the deciders to keep this round short, because commands wait for the next. */
   public void hurry() {
     hurried = true;
   }
@@ -269,7 +269,7 @@ public final class Draft {
     return marks.tasksOf(service);
   }
 
-  /** The tasks in the service's dirty slots, which are read anew only after a change of them. */
+  /** Returns the tasks in the service's dirty slots, cached until the service is marked again. */
   public List<Task> inDirtySlots(ServiceId service, Supplier<List<Task>> read) {
     return marks.read.computeIfAbsent(service, id -> read.get());
   }
@@ -284,7 +284,7 @@ public final class Draft {
     return new TreeSet<>(marks.dirtyNodes);
   }
 
-  /** Those of the dirty nodes of which not only tasks changed. */
+  /** Returns the nodes that changed themselves, and not only in their tasks. */
   public SortedSet<NodeId> changedNodes() {
     return new TreeSet<>(marks.changedNodes);
   }
@@ -296,7 +296,7 @@ public final class Draft {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  /** The same of networks. */
+  /** Returns the networks that changed since the last round or in this one. */
   public SortedSet<NetworkId> changedNetworks() {
     return changedKeys(ObjectKind.NETWORK)
         .map(NetworkId::new)
@@ -314,7 +314,7 @@ public final class Draft {
     return Collections.unmodifiableList(events);
   }
 
-  /** Whether this round makes the object what it is, and no earlier one. */
+  /** Returns whether the object differs from its committed version. */
   public boolean changes(StoredObject object) {
     return !base.find(ObjectRef.of(object)).equals(Optional.of(object));
   }

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A number that an object holds, so that the allocator gives it to no other.
+ * An allocated number, such as an address, port or VNI, that belongs to a stored object.
  *
- * @param space within which it counts, such as the addresses of one network
+ * @param space the namespace in which it is unique, such as the addresses of one network
  */
 public record Holding(String space, long number) {
   public static final String VNIS = "vnis";
@@ -40,12 +40,12 @@ public record Holding(String space, long number) {
     return network.value();
   }
 
-  /** The space of slices, each by its first address. */
+  /** The space of a network's per-node address ranges (slices), by their first address. */
   public static String slices(NetworkId network) {
     return network.value() + "/slices";
   }
 
-  /** The space of the addresses of guests, which engines and users choose. */
+  /** The space of standalone containers' addresses, which engines and users choose. */
   public static String guests(NetworkId network) {
     return addresses(network) + OF_GUESTS;
   }
@@ -59,7 +59,7 @@ public record Holding(String space, long number) {
     return new Holding(SUBNETS, subnet.first() * LENGTHS + subnet.length());
   }
 
-  /** A node's one address, or its slice. */
+  /** Returns the holding for a node's share of a network: a single address or a slice. */
   public static Holding share(NetworkId network, Subnet share) {
     return new Holding(share.size() == 1 ? addresses(network) : slices(network), share.first());
   }
@@ -119,7 +119,7 @@ public record Holding(String space, long number) {
     return new Holding(addresses(network), Ipv4.number(Ipv4.withoutLength(cidr)));
   }
 
-  /** Whether a change leaves what its object holds as it was; cheaper than to list it. */
+  /** Returns whether a change leaves the object's holdings unchanged, without listing them. */
   public static boolean isUntouched(Optional<StoredObject> before, Optional<StoredObject> after) {
     return before.flatMap(Holding::source).equals(after.flatMap(Holding::source));
   }

@@ -15,14 +15,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
-/**
- * Who holds what of networks. Derived from the objects with each change, never stored; persistent.
- */
+/** An immutable index of all allocated network resources. Derived with each change, not stored. */
 public final class Holdings {
   static final Holdings NONE =
       new Holdings(Table.empty(), Index.empty(), Table.empty(), Table.empty());
 
-  /** By space and number, how many hold it. */
+  /** The number of holders, by space and number. */
   private final Table<String, TreePMap<Long, Integer>> counts;
 
   private final Index<NetworkId, TaskId> tasks;
@@ -99,12 +97,12 @@ public final class Holdings {
     return counts.get(space).map(TreePMap::size).orElse(0);
   }
 
-  /** Whether it has more than one holder. */
+  /** Returns whether the number has more than one holder. */
   public boolean isShared(String space, long number) {
     return counts.get(space).filter(held -> held.getOrDefault(number, 0) > 1).isPresent();
   }
 
-  /** Whether it is an address that a guest has, too. */
+  /** Returns whether a standalone container also uses this address. */
   public boolean isHeldByGuest(Holding held) {
     return isHeld(held.space() + Holding.OF_GUESTS, held.number());
   }
@@ -114,7 +112,7 @@ public final class Holdings {
     return counts.get(space).map(held -> held.floorKey(most));
   }
 
-  /** The last subnet of a network, be it removed, that overlaps this one. */
+  /** Returns the highest allocated subnet that overlaps this one, even of a removed network. */
   public Optional<Subnet> overlapping(Subnet subnet) {
     return highest(Holding.SUBNETS, Holding.subnet(new Subnet(subnet.last(), 32)).number())
         .map(Holding::subnetOf)
@@ -131,23 +129,23 @@ public final class Holdings {
     return tasks.keys().findAny().isPresent();
   }
 
-  /** The first network of published ports, with or without its subnet. */
+  /** Returns the primary ingress network, even if it has no subnet yet. */
   public Optional<Network> ingress() {
     return ingressNetworks().findFirst();
   }
 
-  /** That one and then its extensions, oldest first. */
+  /** Returns the primary ingress network, then its extensions, oldest first. */
   public Stream<Network> ingressNetworks() {
     return ingress.stream()
         .sorted(Comparator.comparing(Overlay::isExtension).thenComparing(Network::createdAt));
   }
 
-  /** Those of them that have their subnets. */
+  /** Returns the ingress networks that have a subnet. */
   public List<Overlay> ingressOverlays() {
     return ingressNetworks().flatMap(network -> everywhere.get(network.id()).stream()).toList();
   }
 
-  /** The node's address on one of them. */
+  /** Returns the node's address on an ingress network. */
   public Optional<Subnet> ingressShare(NodeNetwork part) {
     return ingressOverlays().stream()
         .flatMap(one -> part.shareOf(one.id()).filter(one.subnet()::overlaps).stream())

@@ -42,7 +42,7 @@ final class Index<K extends Comparable<K>, M extends Comparable<M>> {
     return sets.keys();
   }
 
-  /** The member now has {@code after} instead of {@code before}; empty means that it has no key. */
+  /** Moves the member from key {@code before} to key {@code after}; empty means no key. */
   Index<K, M> moved(M member, Optional<K> before, Optional<K> after) {
     if (before.equals(after)) {
       return this;
@@ -51,7 +51,7 @@ final class Index<K extends Comparable<K>, M extends Comparable<M>> {
     return after.map(key -> removed.with(key, member)).orElse(removed);
   }
 
-  /** The same for a member that has several keys. */
+  /** Like {@link #moved}, for a member with several keys. */
   Index<K, M> movedAll(M member, Set<K> before, Set<K> after) {
     Index<K, M> moved = this;
     for (K key : before) {

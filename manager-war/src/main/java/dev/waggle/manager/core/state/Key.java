@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.state;
 
 /**
- * A key of a sorted tree with the beginning of its text beside it. A look-up among 100,000 compares
- * 17 of them, and each text is two more places in memory that no cache holds; four characters
- * decide nearly every comparison without them.
+ * A tree key with its first four characters inlined. A look-up among 100,000 keys makes 17
+ * comparisons, and reading a string costs two cache misses. The prefix decides nearly all
+ * comparisons without that.
  *
- * @param head orders as the texts do, or is equal
- * @param key its order is that of its text, {@code toString()}
+ * @param head the packed prefix, which sorts like the text
+ * @param key must sort like its {@code toString()}
  */
 record Key<K extends Comparable<K>>(long head, K key) implements Comparable<Key<K>> {
   private static final int HEAD_LENGTH = Long.SIZE / Character.SIZE;

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.pcollections.ConsPStack;
 import org.pcollections.PStack;
 
-/** What a round has to check. A task marks its own slot, and only a service marks all of them. */
+/** The dirty objects of a round. A changed task marks its slot; a service marks all its slots. */
 final class Marks {
   /** For each dirty service, its tasks as they were when they marked their slots. */
   final Map<ServiceId, PStack<Task>> services = new HashMap<>();
@@ -23,7 +23,7 @@ final class Marks {
   final Set<NodeId> dirtyNodes = new HashSet<>();
   final Set<NodeId> changedNodes = new HashSet<>();
 
-  /** The tasks in a service's dirty slots, until its next mark: each decider asks for them. */
+  /** Caches the tasks in a service's dirty slots for all deciders, until its next mark. */
   final Map<ServiceId, List<Task>> read = new HashMap<>();
 
   Marks copy() {

@@ -4,8 +4,8 @@ import dev.waggle.model.object.Node;
 import java.util.Optional;
 
 /**
- * A node together with the tasks on it, as they were in one state, for whoever remembers what he
- * found there. Holds on to no more of that state than this one node.
+ * A node and its tasks in one state, for caches that need to detect changes. It retains nothing
+ * else of that state.
  */
 public final class NodeContent {
   private final Node node;
@@ -20,7 +20,7 @@ public final class NodeContent {
     return node;
   }
 
-  /** Whether neither the node nor a task on it differs. Costs nothing; never wrongly says yes. */
+  /** Compares node and tasks by identity. May report a change falsely, but never misses one. */
   public boolean isSameAs(NodeContent other) {
     return node == other.node && tasks.orElse(node) == other.tasks.orElse(other.node);
   }

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-/** A set of numbers as short text: runs of neighbours, each by its gap and length in base 36. */
+/** A set of numbers, run-length encoded as text: each run's gap and length, in base 36. */
 public final class NumberRuns {
   private static final int RADIX = 36;
 
@@ -63,7 +63,7 @@ public final class NumberRuns {
     return true;
   }
 
-  /** Its index, which is even inside a run; -1 before the first. */
+  /** Returns the bound's index, which is even inside a run, and -1 before the first run. */
   private int lastBoundUpTo(long number) {
     int at = Arrays.binarySearch(bounds, number);
     return at >= 0 ? at : -at - 2;

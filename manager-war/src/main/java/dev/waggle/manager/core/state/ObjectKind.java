@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 
 /**
  * The kinds of stored objects, each with its table of the state, in the order in which a snapshot
- * holds them and a cut transaction must write them.
+ * holds them and a split transaction must write them.
  */
 public enum ObjectKind {
   CLUSTER(Cluster.class, StoredObject::key, Function.identity(), Cluster::withVersion),
@@ -55,11 +55,11 @@ public enum ObjectKind {
   final TableType<?, ?> table;
 
   /**
-   * A kind.
+   * Defines a kind and its table.
    *
    * @param id key of an object in its table
-   * @param idOf the same key from its text
-   * @param withVersion the object with the version that its change gives it
+   * @param idOf parses such a key from its text
+   * @param withVersion copies an object with a new version
    */
   <K extends Comparable<K>, T extends StoredObject> ObjectKind(
       Class<T> type,

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An overlay network that has its subnet, read into numbers.
+ * An overlay network with an allocated subnet, in parsed form.
  *
  * @param subnet the span of its {@link #pools}
  * @param range the part of the first subnet that is handed out
@@ -25,7 +25,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
   /** The driver's option that states the MTU of the links between nodes, in bytes. */
   public static final String MTU = "com.docker.network.driver.mtu";
 
-  /** The option that puts its traffic into the tunnel. */
+  /** The driver's option that sends the network's traffic through the WireGuard tunnel. */
   public static final String ENCRYPTED = "encrypted";
 
   /** Empty for a network of another driver, and for one that waits for its subnet. */
@@ -55,7 +55,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
         .map(Integer::valueOf);
   }
 
-  /** Whether the network is to be one: it names that driver, or none. */
+  /** Returns whether the network's spec names the overlay driver, or no driver. */
   public static boolean isAskedBy(Network network) {
     return network
         .spec()
@@ -65,7 +65,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
         .isEmpty();
   }
 
-  /** Whether it is an ingress network that only adds addresses to the first one. */
+  /** Returns whether the network only adds addresses to the primary ingress network. */
   public static boolean isExtension(Network network) {
     return network.spec().isIngress()
         && network.spec().labelsOrEmpty().containsKey(OverlayLabels.EXTENSION);
@@ -94,7 +94,7 @@ public record Overlay(Network network, Subnet subnet, Subnet range, long gateway
     return Ipv4.text(address) + "/" + subnetOf(address).length();
   }
 
-  /** Whether an address in that form is one of the subnet that the network has now. */
+  /** Returns whether the CIDR address belongs to one of the network's current subnets. */
   public boolean has(String cidr) {
     Subnet named = Subnet.of(cidr);
     return named.equals(subnetOf(named.first()));

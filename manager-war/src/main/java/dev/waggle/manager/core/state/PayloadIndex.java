@@ -9,10 +9,10 @@ import java.util.stream.Stream;
  * What is derived from all secrets, or from all configs: kept up to date with each change, never
  * stored.
  *
- * @param byName identities of the current ones, by the {@link NameKey} of the name
- * @param superseded the same of those whose name a newer one has
+ * @param byName the ids of the current objects, by the {@link NameKey} of the name
+ * @param superseded the ids of the objects that a newer one has replaced, by name
  * @param byRegistry the current registry secrets, by their prefix
- * @param bytes what all of them take, see {@link PayloadSize}
+ * @param bytes their total {@link PayloadSize}
  */
 record PayloadIndex<I extends Comparable<I>>(
     Index<String, I> byName, Index<String, I> superseded, Index<String, I> byRegistry, long bytes) {

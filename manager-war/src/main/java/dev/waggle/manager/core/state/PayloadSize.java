@@ -4,9 +4,9 @@ import dev.waggle.model.object.PayloadObject;
 import dev.waggle.model.spec.Payload;
 import dev.waggle.model.spec.PayloadSpec;
 
-/** What a secret or config takes of the bytes that all of them may take. */
+/** The size of a secret or config, as it counts against the limit for all of them. */
 public final class PayloadSize {
-  /** Identity, times and the like: without them, many empty ones would cost nothing. */
+  /** The overhead for id, timestamps and so on, so that empty objects count, too. */
   private static final long OBJECT = 256;
 
   private PayloadSize() {}

@@ -2,14 +2,14 @@ package dev.waggle.manager.core.state;
 
 /**
  * An expected refusal. Where Docker's cluster store would have refused, the message carries the
- * store's decoration ({@code rpc error: code = … desc = …}); where the engine would have, it is the
- * plain text. One class of the rest adapter knows the HTTP status of each kind.
+ * gRPC prefix ({@code rpc error: code = … desc = …}); where the engine would have, it is the plain
+ * text. One class of the rest adapter knows the HTTP status of each kind.
  */
 public sealed interface Rejection {
-  /** What the client reads, word for word. */
+  /** Returns the exact message for the client. */
   String message();
 
-  /** The same without the store's decoration, for a text that is no answer. */
+  /** Returns the message without the gRPC prefix, for use inside other texts. */
   default String reason() {
     return message();
   }

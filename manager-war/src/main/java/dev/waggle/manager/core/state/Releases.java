@@ -14,20 +14,20 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The addresses and VNIs that were freed last, and whether all nodes that follow the network table
- * have dropped them. Followers keep it, too, so that a new leader knows what the old one had just
- * freed. Confined to the control thread.
+ * Tracks recently freed addresses and VNIs, and whether all nodes have dropped them from their
+ * network tables. Followers track them too, so that a new leader knows what was just freed.
+ * Confined to the control thread.
  */
 public final class Releases {
   private static final int MOST = 16_384;
 
-  /** A leader finds out sooner that a node is behind. */
+  /** Longer than a leader needs to detect a lagging node and record its impairment. */
   private static final long RECENT_MILLIS = 30_000;
 
   /** Oldest first. */
   private final Map<Holding, Release> freed = new LinkedHashMap<>();
 
-  /** By space, the lowest index whose confirmation somebody waits for. */
+  /** By space, the lowest index whose confirmation an allocation waits for. */
   private final Map<String, Long> awaited = new HashMap<>();
 
   private long newestIndex;
@@ -50,7 +50,7 @@ public final class Releases {
     }
   }
 
-  /** Empty for what leads no traffic astray. To a table, a guest's address is like any other. */
+  /** Keeps only VNIs and addresses, standalone ones too: only their reuse can misroute traffic. */
   private static Optional<Holding> asInTables(Holding held) {
     String space = held.space().replace(Holding.OF_GUESTS, "");
     return space.equals(Holding.VNIS) || Ids.isWellFormed(space)
@@ -74,13 +74,13 @@ public final class Releases {
     }
   }
 
-  /** The state comes from elsewhere, perhaps from another log. */
+  /** Forgets all releases after a snapshot, whose indexes may be those of another log. */
   public void restored() {
     freed.clear();
     newestIndex = 0;
   }
 
-  /** The index up to which a new leader may assume that nodes without an impairment know all. */
+  /** Returns the index that a new leader may assume all unimpaired nodes to have applied. */
   public long assumedIndex(ClusterState state) {
     return freed.values().stream()
         .filter(release -> release.millis() > lastEventMillis - RECENT_MILLIS)
@@ -102,7 +102,7 @@ public final class Releases {
             .map(Map.Entry::getKey);
   }
 
-  /** All nodes that follow the table have dropped what was freed up to that index. */
+  /** Records that all nodes that follow the table have applied it up to the index. */
   public void confirmedUpTo(long index) {
     confirmedIndex = index;
   }
@@ -118,7 +118,7 @@ public final class Releases {
     return Optional.ofNullable(freed.get(free)).flatMap(Release::owner);
   }
 
-  /** Somebody could use the number: a round is due when it is confirmed. */
+  /** Requests a round for when the release is confirmed, because the number is needed. */
   public void await(Holding free) {
     Release release = freed.get(free);
     if (release != null && release.index() > confirmedIndex) {
@@ -134,7 +134,7 @@ public final class Releases {
     return awaited.values().stream().anyMatch(index -> index <= confirmedIndex);
   }
 
-  /** The spaces in which an awaited number is confirmed; each is told once. */
+  /** Removes and returns the spaces in which an awaited release is now confirmed. */
   public Set<String> takeConfirmed() {
     Set<String> spaces = new HashSet<>(awaited.keySet());
     awaited.values().removeIf(index -> index <= confirmedIndex);

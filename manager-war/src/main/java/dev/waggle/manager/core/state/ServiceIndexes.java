@@ -20,9 +20,8 @@ import org.pcollections.TreePSet;
  *
  * @param byPreviousPayload by the ids of the secrets and configs that the previous spec uses
  * @param onNodes the global services and jobs, each with the weight of one of its tasks
- * @param wantedTasks that all services together are meant to have, each once more for each of its
- *     networks
- * @param longText what their specs have beyond the usual, see {@link SpecText}
+ * @param wantedTasks the desired tasks of all services, each weighted by 1 + its networks
+ * @param longText the total excess length of their specs; see {@link SpecText}
  */
 record ServiceIndexes(
     Index<String, ServiceId> byName,
@@ -74,7 +73,7 @@ record ServiceIndexes(
         longText + longText(after) - longText(before));
   }
 
-  /** An autoscaled service counts with its maximum, because no step can be refused. */
+  /** An autoscaled service counts with its maximum, because scaling up cannot be refused. */
   private static long mostTasks(Service service) {
     long wanted = service.spec().modeOrDefault().wantedTasks();
     return service

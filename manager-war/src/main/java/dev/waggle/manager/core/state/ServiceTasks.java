@@ -29,8 +29,8 @@ public final class ServiceTasks {
   private final PMap<NodeId, Integer> activeByNode;
 
   /**
-   * @param wanted tasks that nobody has told to stop
-   * @param stopped those desired SHUTDOWN; the rest are being removed
+   * @param wanted the number of tasks that should run
+   * @param stopped the number with desired state SHUTDOWN; the rest are being removed
    */
   private record Slot(TreePSet<TaskId> tasks, int wanted, int stopped) {
     static final Slot EMPTY = new Slot(TreePSet.empty(), 0, 0);
@@ -43,7 +43,7 @@ public final class ServiceTasks {
     }
   }
 
-  /** What is counted of a task. Most reports change none of it. */
+  /** The fields of a task that affect the counts. Most status reports change none of them. */
   private record Counted(
       TaskId id,
       ServiceId service,
@@ -85,7 +85,7 @@ public final class ServiceTasks {
     this.activeByNode = activeByNode;
   }
 
-  /** Those of all services after one task has changed. */
+  /** Returns the table of all services, updated for one changed task. */
   static Table<ServiceId, ServiceTasks> moved(
       Table<ServiceId, ServiceTasks> all, Optional<Task> before, Optional<Task> after) {
     Optional<Counted> was = before.flatMap(Counted::of);

@@ -9,13 +9,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * One instance of equal networks for the tasks of one entry or snapshot. Each task is decoded with
- * copies of its networks, which take more of the heap than the rest of it.
+ * Interns the networks of the tasks in one entry or snapshot. Each task is decoded with copies of
+ * its networks, which take more of the heap than the task itself.
  */
 final class SharedNetworks {
   private final Map<NetworkId, Network> last = new HashMap<>();
 
-  /** An equal object. */
+  /** Returns an equal object that uses the shared network instances. */
   StoredObject in(StoredObject object) {
     return object instanceof Task task && task.networksAttachments().isPresent()
         ? task.withNetworksAttachments(

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The text of a service's spec that can be of any length, in characters. */
+/** Measures the unbounded text fields of a service spec, in characters. */
 final class SpecText {
-  /** What is no more than this is in the size that each object is taken to have. */
+  /** The length that is already included in the assumed size of every object. */
   private static final long USUAL = 2_048;
 
   private SpecText() {}
 
-  /** How much there is of it beyond the usual. */
+  /** Returns by how many characters the spec's text exceeds {@link #USUAL}. */
   static long beyondUsual(ServiceSpec spec) {
     TaskSpec task = spec.taskTemplateOrEmpty();
     ContainerSpec container = task.containerOrEmpty();

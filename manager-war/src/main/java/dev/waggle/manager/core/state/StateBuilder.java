@@ -70,7 +70,7 @@ final class StateBuilder {
     }
   }
 
-  /** Keeps what is derived. */
+  /** Updates the derived indexes. */
   private void index(
       StoredObject either, Optional<StoredObject> before, Optional<StoredObject> after) {
     holdings = holdings.moved(either, before, after);

@@ -48,7 +48,7 @@ public final class StateReducer {
     return new Applied(next.build(), Optional.empty(), events, tx.decidedAt());
   }
 
-  /** The state after an entry without a transaction: a leader's no-op or the library's own. */
+  /** Advances the state past an entry without a transaction, such as a list of voters. */
   public static ClusterState skip(ClusterState state, long index, long term) {
     return state.movedTo(index, term, state.clusterMillis());
   }

@@ -12,7 +12,7 @@ import org.pcollections.TreePMap;
  * A persistent sorted map. Changing one entry costs O(log n) and leaves every older version as it
  * was; iteration is in key order, the same on every manager.
  *
- * @param <K> whose order is that of its text, {@code toString()}
+ * @param <K> the key type, which must sort like its {@code toString()}
  */
 public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
   private final TreePMap<Key<K>, V> rows;
@@ -52,7 +52,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
     return rows.containsKey(at) ? new Table<>(rows.minus(at)) : this;
   }
 
-  /** With the value under the key, or without the key. */
+  /** Puts the value under the key, or removes the key if the value is empty. */
   Table<K, V> changed(K key, Optional<V> value) {
     return value.map(present -> with(key, present)).orElseGet(() -> without(key));
   }

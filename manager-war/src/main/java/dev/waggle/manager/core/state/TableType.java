@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Changes and reads the table of one {@link ObjectKind}, whose constructor says what is what. */
+/** Typed access to the table of one {@link ObjectKind}, which documents the components. */
 record TableType<K extends Comparable<K>, T extends StoredObject>(
     Class<T> type,
     Function<? super T, K> id,
@@ -17,12 +17,12 @@ record TableType<K extends Comparable<K>, T extends StoredObject>(
     return own(table).get(idOf.apply(key)).map(StoredObject.class::cast);
   }
 
-  /** The object of the same key. An id that is at hand need not be made from its text. */
+  /** Finds the stored object with the same id, without parsing the id from text. */
   Optional<StoredObject> current(Table<?, ?> table, StoredObject object) {
     return own(table).get(id.apply(type.cast(object))).map(StoredObject.class::cast);
   }
 
-  /** The table with {@code after}, or without an object, under the key of {@code object}. */
+  /** Puts {@code after} under the key of {@code object}, or removes that key if it is empty. */
   Table<K, T> changed(Table<?, ?> table, StoredObject object, Optional<StoredObject> after) {
     return own(table).changed(id.apply(type.cast(object)), after.map(type::cast));
   }

@@ -34,7 +34,7 @@ record TaskIndexes(
         0);
   }
 
-  /** Tasks change, one after the other. */
+  /** Applies a batch of task changes. */
   static final class Builder {
     private final TasksByNode.Builder byNode;
     private Index<ServiceId, TaskId> byService;

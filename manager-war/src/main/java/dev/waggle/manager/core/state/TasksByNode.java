@@ -41,17 +41,16 @@ final class TasksByNode {
     return EMPTY;
   }
 
-  /** Another collection whenever a task on the node has changed, else the very same. */
+  /** Returns the node's tasks. The backing table is replaced only when one of them changes. */
   Collection<Task> on(NodeId node) {
     return row(node).tasks.values();
   }
 
-  /** How many of them are active, as told with each change. */
   int activeOn(NodeId node) {
     return row(node).active;
   }
 
-  /** What {@link #on} is a view of, to be compared by identity only. */
+  /** Returns a token whose identity changes whenever a task on the node changes. */
   Optional<Object> stamp(NodeId node) {
     return Optional.ofNullable(rows.get(node)).map(Row::tasks);
   }
@@ -61,14 +60,14 @@ final class TasksByNode {
     return row == null ? Row.EMPTY : row;
   }
 
-  /** Tasks change, one after the other: what is kept of a node is then written once. */
+  /** Applies a batch of task changes, and writes each node's row only once. */
   static final class Builder {
     private final Predicate<Task> isActive;
     private final Map<NodeId, Row> changed = new HashMap<>();
     private TasksByNode base;
 
     /**
-     * @param isActive which tasks count as active, always the same
+     * @param isActive must be the same predicate that {@code base} was built with
      */
     Builder(TasksByNode base, Predicate<Task> isActive) {
       this.base = base;

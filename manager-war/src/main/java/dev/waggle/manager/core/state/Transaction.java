@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param term the term in which the leader decided; an entry of another term is void
  * @param clusterMillis cluster time of the decision, in milliseconds; never goes back
  * @param answered forwarded requests that this transaction answers
- * @param decidedAt the leader's wall clock, for show; entries of the first versions have none
+ * @param decidedAt the leader's wall clock, for display; entries of the first versions have none
  */
 @RecordBuilder
 public record Transaction(
@@ -26,7 +26,7 @@ public record Transaction(
     changes = List.copyOf(changes);
   }
 
-  /** One that does not say when it was decided. */
+  /** Creates a transaction without a decision time. */
   public Transaction(
       long term, long clusterMillis, List<AnsweredRequest> answered, List<Change> changes) {
     this(term, clusterMillis, answered, changes, Optional.empty());
@@ -36,7 +36,6 @@ public record Transaction(
     return changes.isEmpty() && answered.isEmpty();
   }
 
-  /** This transaction with the wall clock of its decision. */
   public Transaction withDecidedAt(Instant wallClock) {
     return withDecidedAt(Optional.of(wallClock));
   }

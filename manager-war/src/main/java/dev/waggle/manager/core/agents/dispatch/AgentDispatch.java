@@ -12,22 +12,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Port to the leader's side of the agents' sessions. No call blocks; answers come once, on the
- * control thread, so whoever waits must go on elsewhere. A call to a manager that does not lead is
- * refused.
+ * The leader's side of the agents' sessions. No call blocks. Each callback runs once, usually on
+ * the control thread, and must not block. A manager that does not lead refuses the calls.
  */
 public interface AgentDispatch {
-  /** The leader, where another manager leads. */
+  /** Returns the leader's address if another manager leads. */
   Optional<ManagerAddress> elsewhere();
 
-  /**
-   * Opens a session.
-   *
-   * @param address the one the agent talks from, without port
-   */
+  /** Opens a session. {@code address} is the agent's source address, without port. */
   void open(Hello hello, String address, Consumer<Verdict<ManagerMessage>> answer);
 
-  /** Takes statuses; answers once they are in the state that is applied here. */
+  /** Stores task statuses, and answers once they are committed and applied here. */
   void statuses(
       NodeId node, SessionId session, Statuses statuses, Consumer<Verdict<Integer>> answer);
 
@@ -40,15 +35,15 @@ public interface AgentDispatch {
 
   /** Where a session's messages go. */
   interface Stream {
-    /** Takes a message without waiting; false when it cannot, and the stream is over then. */
+    /** Queues a message without blocking. Returns false if it cannot, which ends the stream. */
     boolean offer(ManagerMessage message);
 
-    /** The same for a table, whose encoding may refer to what the node knows. */
+    /** Queues a network table, which may be encoded relative to the one the node has. */
     default boolean offer(ManagerMessage message, TableBase base) {
       return offer(message);
     }
 
-    /** From now on the leader says something every so many seconds; at first every second. */
+    /** Sets the interval of the leader's keep-alives, which is initially one second. */
     default void speaksEvery(int seconds) {}
 
     void close();

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What one session is sent: the complete set first, then increments with sequence numbers. Confined
- * to one thread; the states it is given only grow.
+ * Produces one session's assignments: the complete set first, then numbered increments. Confined to
+ * one thread. Each state passed in must be at least as new as the previous one.
  */
 public final class AssignmentFeed {
   private final NodeId node;
@@ -20,9 +20,7 @@ public final class AssignmentFeed {
   private long sequence;
 
   /**
-   * A feed that has told nothing yet.
-   *
-   * @param term in which the session was opened
+   * @param term the Raft term in which the session was opened
    */
   public AssignmentFeed(NodeId node, long term) {
     this.node = node;
@@ -30,16 +28,16 @@ public final class AssignmentFeed {
     this.told = ClusterState.empty();
   }
 
-  /** All that the node has to run, of a state at or after the entry that opened the session. */
+  /** Returns the complete set. The state must include the entry that opened the session. */
   public ManagerMessage.Complete first(ClusterState state) {
     told = state;
     return new ManagerMessage.Complete(AssignmentPlanner.complete(state, node, term, ++sequence));
   }
 
   /**
-   * What is to be told of a later state; empty if nothing. A removed node is told just that. A new
-   * life of the swarm begins with a complete set: an agent may have refused that of the old one,
-   * and would wait for what is not going to change.
+   * Returns the message for a later state, if any. A removed node gets only a removal notice. A new
+   * epoch starts with a complete set, because the agent may have refused the previous one, and
+   * increments would not fill the gap.
    */
   public Optional<ManagerMessage> next(ClusterState state) {
     if (!state.nodes().contains(node)) {
@@ -61,9 +59,9 @@ public final class AssignmentFeed {
   }
 
   /**
-   * Which of these the swarm does not have any more, each told once.
+   * Returns a message that names the removed nodes among these. Each node is reported once.
    *
-   * @param beside other nodes of which the agent's engine has containers
+   * @param beside other nodes that have containers on this agent's engine
    */
   public Optional<ManagerMessage> gone(ClusterState state, List<NodeId> beside) {
     List<NodeId> gone =
@@ -77,7 +75,6 @@ public final class AssignmentFeed {
         : Optional.of(new ManagerMessage.NodesGone(AssignmentPlanner.fence(state, term), gone));
   }
 
-  /** Sequence of the last message. */
   public long sequence() {
     return sequence;
   }

@@ -34,12 +34,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What each agent is told of a state, and of the way from one state to a later one. */
+/** Computes an agent's assignments: the complete set, or the difference between two states. */
 public final class AssignmentPlanner {
   private AssignmentPlanner() {}
 
   /**
-   * Nodes that may have to be told something of an applied entry.
+   * Returns the nodes whose assignments the events may have changed.
    *
    * @param logins whether registry secrets are in use: a task that runs has its login withdrawn
    */
@@ -52,7 +52,7 @@ public final class AssignmentPlanner {
     return nodes;
   }
 
-  /** A task's step towards running changes nothing that its node is told. */
+  /** A task's progress towards running does not change its assignment. */
   private static boolean isProgress(ClusterEvent event, TaskState upTo) {
     return event.before().orElse(null) instanceof Task before
         && event.after().orElse(null) instanceof Task after
@@ -110,7 +110,7 @@ public final class AssignmentPlanner {
         List.copyOf(needed.configs().values()));
   }
 
-  /** What the node must know to come from one state to the other; empty if nothing. */
+  /** Returns the change of the node's assignments between two states, if any. */
   static Optional<AssignmentChange> between(
       ClusterState before, ClusterState after, NodeId node, long term, long sequence) {
     Map<TaskId, Task> known = new LinkedHashMap<>();
@@ -151,7 +151,7 @@ public final class AssignmentPlanner {
     return !task.state().isBefore(TaskState.ASSIGNED);
   }
 
-  // What the agent reported itself is no news to it, nor that an ended task has lost its addresses.
+  // Only a new task or desired state is sent, not a status or an ended task's freed addresses.
   private static boolean isNewsToAgent(Optional<Task> before, Task after) {
     return before
         .filter(AssignmentPlanner::isAssigned)
@@ -177,7 +177,7 @@ public final class AssignmentPlanner {
         guard(state, task));
   }
 
-  /** Only a task that may still start needs it. */
+  /** Only a task that may still start needs the guard for its data. */
   private static Optional<DataGuard> guard(ClusterState state, Task task) {
     return task.state().isBefore(TaskState.RUNNING)
         ? new TaskData(state, task).guard()

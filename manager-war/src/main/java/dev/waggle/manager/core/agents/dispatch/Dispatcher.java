@@ -40,8 +40,8 @@ import java.util.SortedMap;
  * the control thread only; times are cluster time in milliseconds.
  *
  * <p>Sessions and reports are commands: their answer means that an entry of this term was applied,
- * so an agent is told of nothing that a deposed leader believes. Heartbeats and probes are events,
- * and only what they change is ever written.
+ * so an agent never acts on a deposed leader's state. Heartbeats and probes are events, and only
+ * what they change is ever written.
  */
 public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience {
 
@@ -63,40 +63,37 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   private boolean settling;
 
   /**
-   * A dispatcher without sessions.
-   *
    * @param me the node that this manager runs on
    */
   public Dispatcher(NodeId me) {
     this.me = me;
   }
 
-  /** The term that begins now; what agents are told says that it is of this one. */
+  /** Sets the Raft term that messages to agents carry. */
   public void inTerm(long newTerm) {
     term = newTerm;
   }
 
-  /** How a heartbeat was taken. */
+  /** The result of a heartbeat. */
   public enum Heard {
-    /** The session goes on. */
     GOES_ON,
-    /** It is not the node's session in this term: the agent opens a new one. */
+    /** The session is not current in this term. The agent must open a new one. */
     NO_SESSION,
-    /** The agent did not take what was sent for three beats: it opens a new one. */
+    /** The agent made no progress on its stream for three heartbeats, and must reconnect. */
     TOO_FAR_BEHIND
   }
 
   /**
    * Opens a session, and makes the node ready.
    *
-   * @param address without port, from which the agent talks
+   * @param address the agent's source address, without port
    * @return {@link ManagerMessage.SessionStarted}, or {@link ManagerMessage.NodeRemoved} for a node
-   *     that was taken out of the swarm, or {@link ManagerMessage.LaterLife} for one that follows
-   *     the managers of an earlier life of it
+   *     that was removed, or {@link ManagerMessage.LaterLife} for one that still follows an earlier
+   *     epoch
    */
   public Command<ManagerMessage> open(Hello said, String address) {
     return (draft, context) -> {
-      Hello hello = Brief.hello(said); // here a fault costs this request, and not the lead
+      Hello hello = Brief.hello(said); // inside the command, an exception fails only this request
       if (followsEarlierLife(hello, draft.state())) {
         return notYet(hello, draft.state(), context);
       }
@@ -122,7 +119,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
       hello.table().ifPresent(held -> heldTables.put(hello.nodeId(), held));
       halfAlive.opened(draft.state(), node.get(), context.clusterMillis());
       if (Impairments.isSealed(node.get())) {
-        draft.markDirty(hello.nodeId()); // the deciders unseal it in this very round
+        draft.markDirty(hello.nodeId()); // so that Impairments unseals it in this round
       }
       sessions.open(hello.nodeId(), id, hello.processId(), context.clusterMillis());
       liveness.heard(hello.nodeId(), context.clusterMillis());
@@ -144,7 +141,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
         .isPresent();
   }
 
-  /** It may have a leader that this swarm was made anew without; till then it is not lost here. */
+  /** Opens no session, since the node's old epoch may still run, but counts the node as alive. */
   private Verdict<ManagerMessage> notYet(Hello hello, ClusterState state, DecisionContext context) {
     if (state.nodes().contains(hello.nodeId())) {
       liveness.heard(hello.nodeId(), context.clusterMillis());
@@ -182,10 +179,10 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * Takes a report of a node, to be acknowledged when the command is answered; so is a farewell.
+   * Returns the command that stores a node's task statuses and farewell.
    *
-   * @param postponed told if a status is left out for the budget: the node must send it again
-   * @return how many statuses were news
+   * @param postponed called if a status exceeds the write budget; the node must send it again
+   * @return the number of statuses that changed something
    */
   public Command<Integer> report(
       NodeId node, SessionId session, Statuses statuses, Runnable postponed) {
@@ -215,7 +212,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * Takes a heartbeat.
+   * Processes a heartbeat.
    *
    * @param sent sequence of the last assignment message sent in the session
    */
@@ -233,26 +230,25 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return goesOn ? Heard.GOES_ON : Heard.TOO_FAR_BEHIND;
   }
 
-  /** The digest that opened the node's session. Only the session's first table may rely on it. */
+  /** Removes the table digest from the node's hello. It is valid only for the first table. */
   Optional<TableDigest> takeHeldTable(NodeId node) {
     return Optional.ofNullable(heldTables.remove(node));
   }
 
-  /** The agent hung up; that alone says nothing about the node. */
+  /** Ends the session of an agent that disconnected. That alone does not make the node Down. */
   public void closed(NodeId node, SessionId session) {
     sessions.close(node, session);
   }
 
   /**
-   * A manager's part of the log was heard, perhaps before this term. Of the silence before that no
-   * more counts than makes a node late: it is asked at once, and its agent, which may well live
-   * where the log does not, has time to find this leader.
+   * Records Raft contact with a manager, possibly before this term. Earlier silence counts only up
+   * to the point of being late. So the node is probed at once, but its agent, which may run even if
+   * Raft does not, has time to find this leader.
    */
   public void heardByLog(NodeId manager, long atMillis) {
     liveness.heardByLog(manager, Math.max(atMillis, termSinceMillis - liveness.timeouts().late()));
   }
 
-  /** What came of a probe that was asked for. */
   public void probeResult(ProbeResult result) {
     liveness.probeResult(result);
     revision++;
@@ -297,7 +293,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return halfAlive.impairments();
   }
 
-  /** What was freed last, and whether the nodes know. */
+  /** Returns the recently freed network resources, and whether the nodes have seen that. */
   public Releases releases() {
     return impairments().releases();
   }
@@ -310,7 +306,6 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     return termSinceMillis + liveness.settlingMillis();
   }
 
-  /** Whether it is the node's session in this term. */
   public boolean isCurrent(NodeId node, SessionId session) {
     return sessions.isCurrent(node, session);
   }
@@ -342,7 +337,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   @Override
   public void tick(ClusterState state, long clusterMillis) {
     if (HeartbeatTimeouts.of(state).periodMillis() != liveness.timeouts().periodMillis()) {
-      // An agent learns the period with its session, and must not be judged by another one.
+      // Restart all sessions: agents learn the heartbeat period only when a session opens.
       newTerm(state, clusterMillis);
     }
     nowMillis = clusterMillis;
@@ -358,7 +353,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     }
     boolean isCalm = !settling && liveness.isCalmWith(sessions.size());
     if (!isCalm) {
-      revision++; // time alone changes how a node without a session stands
+      revision++; // the status of a node without a session changes with time
     }
     if (settling && isSettled(state)) {
       settling = false;
@@ -367,7 +362,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
     halfAlive.tick(state, settling, isCalm, clusterMillis);
   }
 
-  /** Stays the same while all nodes have sessions, and say nothing new of themselves. */
+  /** Returns a counter that is constant while all nodes have sessions and report no change. */
   long revision() {
     return revision + sessions.revision() + liveness.judgements();
   }
@@ -405,8 +400,8 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
   }
 
   /**
-   * Writes transitions only: nodes that are gone or starting, that a node's probe was answered
-   * once, and what is new in reports on networks.
+   * Writes only transitions: nodes that are Down or starting, the first answered probe of a node,
+   * and changes in network reports.
    */
   @Override
   public void decide(Draft draft, DecisionContext context) {
@@ -420,7 +415,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
         .forEach(node -> learned(draft, node, context));
     liveness.learned().clear();
     if (reports.wantsRound()) {
-      revision++; // a refusal is shown, and not written
+      revision++; // a rejected report changes the live status, but not the state
     }
     reports.write(
         draft,
@@ -437,10 +432,7 @@ public final class Dispatcher implements SoftState, Decider, TableFeeds.Audience
         .ifPresent(known -> draft.put(known.withUpdatedAt(context.wallClock())));
   }
 
-  /**
-   * How nodes are to be shown where that differs from what is written: without a session in this
-   * term, or not ready by their own word.
-   */
+  /** Returns the live statuses that differ from the stored ones; see {@link ShownNodes}. */
   public SortedMap<NodeId, ShownStatus> shown(ClusterState state) {
     return shown.of(
         new ShownNodes(sessions, liveness, reports, halfAlive, termSinceMillis, nowMillis),

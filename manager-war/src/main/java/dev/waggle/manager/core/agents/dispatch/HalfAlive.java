@@ -20,24 +20,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes whose machines answer and whose tasks are of no use all the same. Confined to the
- * control thread.
+ * Tracks nodes whose machines are reachable but whose tasks are unusable. Confined to the control
+ * thread.
  *
  * <ul>
- *   <li>Ready → Down: in one session its engine is gone for {@code grace}
- *   <li>Ready → Down: the same for ten times as long, if its containers may well run on
- *   <li>Down → Ready: a heartbeat says that the engine is back; its session has never ended
- *   <li>away → Down: its tasks have missed a change of their networks for ten times {@code grace}
+ *   <li>Ready → Down: the engine is gone for {@code grace}, within one session
+ *   <li>Ready → Down: the engine is unresponsive for ten times as long; containers may still run
+ *   <li>Down → Ready: a heartbeat reports that the engine is back; the session never ended
+ *   <li>no session → Down: its tasks have missed a network change for ten times {@code grace}
  * </ul>
  */
 final class HalfAlive implements Impairments.Presence {
-  /** Stored: by it any leader knows that a session alone does not make the node Ready. */
+  /** This stored message tells any leader that a session alone does not make the node Ready. */
   private static final String ENGINE_AWAY =
       "the node's engine does not answer: start or restart it";
 
   private static final long SHORTEST_PAUSE = 900;
 
-  /** In a calm swarm the check can only find a lag of 15 s. */
+  /** While all nodes are healthy, the check only looks for a lag of 15 s, so it can be rare. */
   private static final long CALM_CHECK_EVERY = 900;
 
   private final Sessions sessions;
@@ -83,11 +83,10 @@ final class HalfAlive implements Impairments.Presence {
     impairments.opened(state, node, atMillis);
   }
 
-  /** Takes a heartbeat of the node's session. */
   void heard(NodeId node, NodeFaults said, long atMillis) {
     NodeFaults known = faults.get(node);
     if (!said.equals(known)) {
-      // Each change is a write. Bad news about the engine is taken at once, the rest once a beat.
+      // Each change is a write, so accept one per heartbeat period, except for an engine failure.
       boolean isUrgent = known == null || (said.engineAway() && !known.engineAway());
       if (!isUrgent && atMillis - changedMillis.getOrDefault(node, 0L) < SHORTEST_PAUSE) {
         return;
@@ -133,7 +132,7 @@ final class HalfAlive implements Impairments.Presence {
   }
 
   private void bound(NodeId node, Impairments.Missed missed) {
-    // A node with a session can miss a change, too. That time does not count against it.
+    // Count only the time without a session, although a connected node can miss changes, too.
     long since = Math.max(missed.sinceMillis(), liveness.silentSince(node).orElse(nowMillis));
     if (!sessions.has(node)
         && !liveness.awaitsCa(nowMillis)
@@ -142,7 +141,7 @@ final class HalfAlive implements Impairments.Presence {
     }
   }
 
-  /** What the tasks of the node cannot reach, and how that ends. */
+  /** Describes what the node's tasks cannot reach, and when they will be replaced. */
   Optional<String> remark(NodeId node) {
     String end =
         sessions.has(node) || liveness.awaitsCa(nowMillis)

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Since when this manager's part of the log has not heard the others' parts, whether it leads or
- * not: a new leader knows so of the one that it follows. Counted on a clock of the process alone,
- * since the cluster's jumps; confined to one thread.
+ * Tracks the last Raft contact with each manager. Followers track it too, so a new leader knows how
+ * long its predecessor has been silent. Uses a process clock, because cluster time can jump.
+ * Confined to one thread.
  */
 public final class HeardByLog {
   /** The longest time between two polls. */
@@ -20,10 +20,7 @@ public final class HeardByLog {
   private long polledMillis = Long.MIN_VALUE;
   private boolean newLeader;
 
-  /**
-   * Records who answers now. A late poll means that this process was paused, and counts against
-   * nobody.
-   */
+  /** Records the reachable managers. A late poll means a local pause, and resets all timers. */
   public void polled(Collection<NodeId> answer, long nowMillis) {
     if (nowMillis - EVERY_MILLIS - HeartbeatTimeouts.OWN_PAUSE > polledMillis) {
       heard.replaceAll((manager, before) -> nowMillis);
@@ -33,15 +30,12 @@ public final class HeardByLog {
     answering.forEach(manager -> heard.put(manager, nowMillis));
   }
 
-  /** This manager leads now: it tells next for how long each other one has been silent already. */
+  /** Called on election, so that the next report includes the contacts from before the term. */
   public void leading() {
     newLeader = true;
   }
 
-  /**
-   * Tells the leader's judge the last poll's result; called after each poll while this manager
-   * leads.
-   */
+  /** Reports the last poll to the dispatcher. Called after each poll on the leader. */
   public void tell(Dispatcher judge, long nowMillis, long clusterMillis) {
     if (newLeader) {
       newLeader = false;
@@ -51,7 +45,7 @@ public final class HeardByLog {
     answering.forEach(manager -> judge.heardByLog(manager, clusterMillis));
   }
 
-  /** For how long each that was ever heard has been silent. */
+  /** Returns the time since the last contact with each manager. */
   SortedMap<NodeId, Long> silences(long nowMillis) {
     SortedMap<NodeId, Long> silences = new TreeMap<>();
     heard.forEach((manager, at) -> silences.put(manager, nowMillis - at));

@@ -7,23 +7,23 @@ import dev.waggle.model.spec.cluster.ClusterSpec;
 import java.time.Duration;
 
 /**
- * The times by which nodes are judged, in milliseconds, all from the cluster's heartbeat period (5
- * s) and its grace (30 s).
+ * The timeouts for detecting failed nodes, in milliseconds. They derive from the heartbeat period
+ * (default 5 s) and the grace setting (30 s). The figures below assume these defaults.
  */
 record HeartbeatTimeouts(long periodMillis, long graceMillis) {
-  /** A control thread that is later than this was paused itself. */
+  /** A tick that is later than this means that the leader itself was paused. */
   static final long OWN_PAUSE = 1_000;
 
-  /** So long a node may be without session before it is shown as unknown. */
+  /** How long a node may have no session before it is shown as Unknown. */
   static final long SHOWN_UNKNOWN = 2_000;
 
-  /** So long a second claim of a node's identity is shown. */
+  /** How long the warning about a duplicate node identity is shown. */
   static final long SHOWN_CLAIM = 60_000;
 
   /** A shorter period would take every late packet for a dead machine. */
   private static final long SHORTEST_PERIOD = 1_000;
 
-  /** Who stops in good order means to come back, be the machine as slow as it likes. */
+  /** A cleanly stopped node is expected back, so it gets this many grace periods. */
   private static final int STOPPED_GRACES = 10;
 
   private static final long LONGEST_SETTLING = 5_000;
@@ -44,51 +44,49 @@ record HeartbeatTimeouts(long periodMillis, long graceMillis) {
     return new HeartbeatTimeouts(Math.max(SHORTEST_PERIOD, period.toMillis()), grace.toMillis());
   }
 
-  /** Between two heartbeats of an agent: 1 s. */
+  /** The interval between an agent's heartbeats: 1 s. */
   long beat() {
     return Math.max(1, periodMillis / BEATS);
   }
 
-  /** A heartbeat is late: 3 s; its session is over, and the machine is asked. */
+  /** The silence after which a session ends and the machine is probed: 3 s. */
   long late() {
     return LATE_BEATS * beat();
   }
 
   /**
-   * The same in a large swarm: 10 s. An agent whose pings get lost learns that only from the end of
-   * its session, so that comes well before its node could be Down.
+   * The session timeout in a large swarm: 10 s. An agent notices lost heartbeats only when its
+   * session ends, so that must happen well before its node could be Down.
    */
   long lateInCrowd() {
     return Math.max(late(), Math.min(2 * periodMillis, hungMillis() / 2));
   }
 
-  /** No sign of life at all: 5 s. */
+  /** The timeout for a machine that answers no probes either: 5 s. */
   long silent() {
     return periodMillis;
   }
 
-  /**
-   * So long one that was stopped or is starting is waited for, while its machine answers: 5 min.
-   */
+  /** The timeout for a stopped or starting node whose machine answers probes: 5 min. */
   long stoppedMillis() {
     return Math.max(periodMillis, STOPPED_GRACES * graceMillis);
   }
 
-  /** The same for one that hangs: 30 s. No node is given up before its period is over. */
+  /** The timeout for a hung node whose machine answers probes: 30 s, and at least one period. */
   long hungMillis() {
     return Math.max(periodMillis, graceMillis);
   }
 
   /**
-   * So long placing waits for agents to open their sessions: 5 s, and in a large swarm 20 ms for
-   * each node, a minute at most. They dial as fast with any period.
+   * How long scheduling waits for agents to reconnect after an election: 5 s, or in a large swarm
+   * 20 ms per node, up to a minute. A longer heartbeat period does not slow reconnects.
    */
   long settling(int nodes) {
     long crowd = nodes > Pace.FEW_NODES ? Math.min(nodes * SETTLING_PER_NODE, 60_000) : 0;
     return Math.max(Math.min(periodMillis, LONGEST_SETTLING), crowd);
   }
 
-  /** Without probes that mean anything, heartbeats alone decide: 15 s. */
+  /** The timeout when probes are inconclusive and heartbeats alone decide: 15 s. */
   long blind() {
     return 3 * periodMillis;
   }

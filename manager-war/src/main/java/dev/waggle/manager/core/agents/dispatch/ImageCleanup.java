@@ -36,7 +36,7 @@ public final class ImageCleanup {
 
   ImageCleanup() {}
 
-  /** Which of the images no current or previous spec names, and no live task of the node. */
+  /** Returns the images that no current or previous spec and no live task of the node uses. */
   ManagerMessage.UnusedImages answer(
       ClusterState state, long term, NodeId node, ImageQuestion question) {
     Optional<Duration> after = after(state, node);
@@ -46,7 +46,7 @@ public final class ImageCleanup {
         AssignmentPlanner.fence(state, term), question.number(), after, unused);
   }
 
-  /** Empty while clean-up is off for the node. */
+  /** Returns how long an image must be unused; empty if clean-up is off for the node. */
   private static Optional<Duration> after(ClusterState state, NodeId node) {
     Map<String, String> labels =
         state.nodes().get(node).map(own -> own.spec().labelsOrEmpty()).orElse(Map.of());
@@ -54,7 +54,7 @@ public final class ImageCleanup {
         .cluster()
         .map(Cluster::bookkeeping)
         .filter(any -> state.nodes().contains(node) && Features.isEnabled(state, Feature.POLICIES))
-        // A backup does not know the newest specs, and the node may yet go back to their swarm.
+        // Not during a restore: the node may return to the original swarm, which has newer specs.
         .filter(kept -> kept.restoration().filter(Cluster.Restoration::holding).isEmpty())
         .map(Cluster.Bookkeeping::settings)
         .filter(
@@ -67,7 +67,7 @@ public final class ImageCleanup {
 
   private List<String> unused(ClusterState state, NodeId node, ImageQuestion question) {
     follow(state.services());
-    // The node may not have heard of these yet.
+    // The node may not have received these tasks yet.
     Set<String> ofTasks =
         state.tasksOn(node).stream()
             .filter(task -> !task.state().isTerminal())

@@ -3,19 +3,19 @@ package dev.waggle.manager.core.agents.dispatch;
 import java.util.List;
 
 /**
- * The time in which many nodes of a large swarm are late for no known reason. They are waiting for
- * the leader then, most often for a session after an election. So that time does not count against
- * them, until they have been late for ten times grace.
+ * Extends the timeouts while many nodes of a large swarm are late for no known reason. They are
+ * then waiting for the leader, usually for a session after an election. That time does not count
+ * against them, up to a total of ten grace periods.
  */
 final class LateCrowd {
-  /** A crowd is more than one in so many nodes. */
+  /** Timeouts are extended if more than one node in this many is late. */
   private static final int SHARE = 10;
 
   private LateCrowd() {}
 
   /**
-   * @param late those that have not said that they stop, and whose machines are not known to be off
-   * @param millis since they were last judged
+   * @param late the late nodes that announced no stop, and whose machines are not known to be off
+   * @param millis the time since the last check
    */
   static void excuse(List<Watch> late, int nodes, long millis, HeartbeatTimeouts timeouts) {
     if (late.size() * SHARE > nodes) {

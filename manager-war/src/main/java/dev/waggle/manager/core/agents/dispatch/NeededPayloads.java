@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The secrets and configs that a node's tasks use and that exist, as far as these tasks have not
- * ended: what the node may know of them all.
- */
+/** The secrets and configs that a node's live tasks use. The node receives no others. */
 record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, Config> configs) {
 
   private static final NeededPayloads NONE = new NeededPayloads(new TreeMap<>(), new TreeMap<>());
@@ -62,7 +59,7 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
         .orElse(ContainerSpec.EMPTY);
   }
 
-  /** Secrets that are needed here and were not there; what is needed again does not change. */
+  /** Returns the newly needed secrets. Secrets are immutable, so none is sent twice. */
   List<Secret> newSecrets(NeededPayloads before) {
     return secrets.values().stream().filter(s -> !before.secrets.containsKey(s.id())).toList();
   }
@@ -71,7 +68,7 @@ record NeededPayloads(SortedMap<SecretId, Secret> secrets, SortedMap<ConfigId, C
     return configs.values().stream().filter(c -> !before.configs.containsKey(c.id())).toList();
   }
 
-  /** Secrets that were needed there and are not here. */
+  /** Returns the secrets that are no longer needed. */
   List<SecretId> endedSecrets(NeededPayloads before) {
     return before.secrets.keySet().stream().filter(id -> !secrets.containsKey(id)).toList();
   }

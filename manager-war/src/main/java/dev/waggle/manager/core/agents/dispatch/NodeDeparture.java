@@ -10,13 +10,13 @@ import dev.waggle.protocol.Farewell;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Writes that a node is away: by its own word, or by the leader's judgement. */
+/** Marks a node Down or Disconnected, after its farewell or a timeout. */
 public final class NodeDeparture {
   private NodeDeparture() {}
 
   /**
-   * One that only stops keeps its tasks: it is {@code Disconnected}, a state that older managers
-   * know, too, and treat as any node that they do not hear.
+   * Handles a farewell. A node that only stops keeps its tasks and becomes {@code Disconnected}.
+   * Older managers know that state too, and treat the node like any silent one.
    */
   static void take(Draft draft, NodeId node, AgentMessage.Statuses said, DecisionContext context) {
     if (said.farewell().equals(Optional.of(Farewell.LEAVING))) {
@@ -30,12 +30,12 @@ public final class NodeDeparture {
     }
   }
 
-  /** One that is starting is waited for like one that was stopped. */
+  /** Marks a node as starting. It gets the same timeout as a stopped node. */
   static void starting(Draft draft, NodeId node, DecisionContext context) {
     write(draft, node, NodeState.DISCONNECTED, NodeStanding.STARTING, context);
   }
 
-  /** One that is Down already stays as it is. */
+  /** Marks a node Down, unless it already is. */
   public static void down(Draft draft, NodeId node, String reason, DecisionContext context) {
     write(draft, node, NodeState.DOWN, reason, context);
   }

@@ -21,31 +21,30 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which nodes are gone: fast when a machine is off, patient when it only stumbles. Counts silence
- * in cluster time; a machine whose kernel answers keeps its tasks until grace has passed.
+ * Detects failed nodes: quickly if the machine is off, and only after the grace period if it still
+ * answers probes. Silence is measured in cluster time.
  *
  * <ul>
- *   <li>heard → late: three beats without a heartbeat; its kernel is asked
- *   <li>late → Down: nothing answers for one heartbeat period, and the managers agree
- *   <li>late → Down: the kernel answers, and grace is over without a heartbeat; ten times grace if
- *       the agent said that it stops, or the node that it is starting
- *   <li>late → Down: probes never told anything, and three heartbeat periods are over
+ *   <li>healthy → late: three heartbeats are missed; the machine is probed
+ *   <li>late → Down: no probe is answered for one heartbeat period, and the managers agree
+ *   <li>late → Down: probes are answered, but grace passes without a heartbeat; ten times grace if
+ *       the node reported that it stops or is starting
+ *   <li>late → Down: the node has never answered a probe, and three heartbeat periods have passed
  *   <li>late → Down: a worker has not rejoined a restored swarm within ten times grace; probes do
  *       not shorten that
- *   <li>late → late: a manager says that it is locked, which begins its grace anew
+ *   <li>late → late: a manager reports that it is locked, which restarts its grace
  *   <li>late → late: agents refuse the leader's expired certificate. Until ten times grace after
  *       that, only a machine that is off is Down
- *   <li>late → heard: a heartbeat
+ *   <li>late → healthy: a heartbeat arrives
  * </ul>
  *
- * The judge doubts itself first: after a pause of its own all clocks start again, and when more
- * than half of the others fall silent at once it needs a second opinion. In a large swarm it does
- * not blame a {@link LateCrowd}.
+ * <p>The leader itself may be at fault. After a local pause all timers restart. If more than half
+ * of the nodes fall silent at once, another manager must confirm. See also {@link LateCrowd}.
  */
 final class NodeLiveness {
-  // How often a node is asked that has never answered, to learn whether probes mean anything.
+  // How often to probe a node that has never answered, to learn whether probes reach it.
   private static final long LEARNING_EVERY = 15_000;
-  // Steps come by the thousand under load; nobody's silence is measured that finely.
+  // Under load there are thousands of ticks per second, far more than timeouts need.
   private static final long JUDGED_EVERY = 50;
   private static final int JUDGED_PER_MILLI = 4;
   private static final long WHILE_LATE_EVERY = 250;
@@ -67,10 +66,10 @@ final class NodeLiveness {
   private long dueMillis = Long.MAX_VALUE;
   private long judgements;
 
-  /** The nodes in which the last judgement found nothing amiss; empty if it did, or is outdated. */
+  /** The node table of the last check, if all was healthy and nothing has happened since. */
   private Optional<Table<NodeId, Node>> calm = Optional.empty();
 
-  /** Those that have never answered a probe. */
+  /** The nodes that have never answered a probe. */
   private final List<Watch> unproven = new ArrayList<>();
 
   void clear() {
@@ -87,7 +86,7 @@ final class NodeLiveness {
     judgedMillis = OptionalLong.empty();
   }
 
-  /** A heartbeat, or a session that opened. */
+  /** Records a heartbeat or a new session. */
   void heard(NodeId node, long nowMillis) {
     int known = watches.size();
     watches.computeIfAbsent(node, id -> new Watch(nowMillis)).beat(nowMillis);
@@ -119,7 +118,7 @@ final class NodeLiveness {
     return nowMillis < excusedUntilMillis;
   }
 
-  /** Checks the clock; returns whether this process was paused since the last check. */
+  /** Checks the timeouts. Returns whether this process was paused since the last check. */
   boolean tick(ClusterState state, NodeId leader, long nowMillis) {
     if (!heardOfProbe
         && judgedMillis.isPresent()
@@ -162,7 +161,7 @@ final class NodeLiveness {
     return late;
   }
 
-  /** Whether a judgement would again find nothing. */
+  /** Returns whether a full check can be skipped because it would find nothing. */
   @SuppressWarnings("ReferenceEquality") // an unchanged table is the same object
   private boolean staysCalm(ClusterState state, long nowMillis) {
     return calm.filter(nodes -> nodes == state.nodes()).isPresent()
@@ -179,12 +178,12 @@ final class NodeLiveness {
     return oldest + timeouts.late();
   }
 
-  /** Whether no node is late, and exactly so many are not Down. */
+  /** Returns whether no node is late, and exactly {@code nodes} nodes are not Down. */
   boolean isCalmWith(int nodes) {
     return calm.isPresent() && watches.size() == nodes;
   }
 
-  /** How often all nodes were judged. */
+  /** Returns the number of full checks so far. */
   long judgements() {
     return judgements;
   }
@@ -243,8 +242,8 @@ final class NodeLiveness {
   }
 
   /**
-   * Only the first word since its last session counts, or since it was last locked: a start that
-   * hangs, or fails again and again, must not keep the tasks for ever.
+   * Only the first "starting" report since the last session or lock counts. A start that hangs or
+   * keeps failing must not hold the node's tasks forever.
    */
   private boolean beginsToStart(Node node, Watch watch) {
     long locked = watch.lockedMillis(node);
@@ -273,7 +272,7 @@ final class NodeLiveness {
       unproven.add(watch);
     }
     long every = late ? timeouts.beat() : LEARNING_EVERY;
-    // In a crowd an answer lasts as long as a heartbeat: more probes would keep the leader busy.
+    // While many nodes are late, skip those that just answered, to relieve the leader.
     boolean hasJustAnswered =
         watch.excusedMillis() > 0
             && node.role() == Role.WORKER
@@ -283,7 +282,7 @@ final class NodeLiveness {
         && !hasJustAnswered
         && watch.isProbeDue(nowMillis, every)) {
       watch.probed(nowMillis);
-      // Hundreds are late when the leader is busy. Only about a silent one it needs other opinions.
+      // A busy leader makes hundreds late. Involve other managers only for suspect nodes.
       boolean alone =
           isLarge()
               && !watch.missedAnyProbe()
@@ -337,7 +336,7 @@ final class NodeLiveness {
         : Optional.empty();
   }
 
-  /** That limit, but in a large swarm at least the time that an agent takes to find the leader. */
+  /** Returns the limit, raised to the agents' reconnect time, plus the node's extension. */
   private long patience(Watch watch, long limitMillis) {
     return Math.max(limitMillis, settlingMillis()) + watch.excusedMillis();
   }
@@ -352,8 +351,8 @@ final class NodeLiveness {
   }
 
   /**
-   * Since when its agent is silent by its own word, whoever led then; empty if it is not. It may be
-   * back since, and have found no leader: so a new one gives it grace, too.
+   * Returns when the node became Disconnected, possibly under another leader. It may have come back
+   * since and found no leader, so a new leader also grants it the normal grace.
    */
   private static OptionalLong stoppedMillis(Node node) {
     return node.status().state() == NodeState.DISCONNECTED
@@ -365,7 +364,7 @@ final class NodeLiveness {
     return millis / 1_000 + " s";
   }
 
-  // More than half of the others, at least two, gone at once: rather the leader's own cable.
+  // If most other nodes (at least two) go silent at once, suspect the leader's own network.
   private boolean suspectsItself(ProbeQuorum quorum, long nowMillis) {
     List<Watch> silent =
         watches.entrySet().stream()
@@ -389,12 +388,12 @@ final class NodeLiveness {
     return doubted;
   }
 
-  /** Nodes that are not Down yet, and whose kernel has stopped answering. */
+  /** Returns the nodes that are not Down yet, but have stopped answering probes. */
   Set<NodeId> unanswering() {
     return unanswering;
   }
 
-  /** Whether it is so at this instant: a heartbeat may have come since they were judged. */
+  /** Returns whether the node is silent now; a heartbeat may have come since the last check. */
   boolean isSilent(NodeId node) {
     Watch watch = watches.get(node);
     return watch != null && watch.isSilent();
@@ -410,12 +409,12 @@ final class NodeLiveness {
     return starting;
   }
 
-  /** Nodes whose kernel has answered for the first time. */
+  /** Returns the nodes that have answered a probe for the first time. */
   SortedSet<NodeId> learned() {
     return learned;
   }
 
-  /** Whether the node waits for its unlock key, by its own word. */
+  /** Returns whether the node has recently reported that it is locked. */
   boolean isLocked(Node node, long nowMillis) {
     Watch watch = watches.get(node.id());
     return watch != null
@@ -428,7 +427,7 @@ final class NodeLiveness {
     return watch != null && watch.missedProbes() && !probesTell(node, watch);
   }
 
-  /** Since when there was no heartbeat. */
+  /** Returns the time of the node's last heartbeat; empty if it is Down. */
   OptionalLong silentSince(NodeId node) {
     Watch watch = watches.get(node);
     return watch == null ? OptionalLong.empty() : OptionalLong.of(watch.beatMillis());
@@ -444,7 +443,7 @@ final class NodeLiveness {
     return due;
   }
 
-  /** When to check again: when a node would be late, and every beat to notice an own pause. */
+  /** Returns when a node would next be late, but at most one beat ahead, to detect pauses. */
   long nextTickMillis() {
     return watches.isEmpty()
         ? Long.MAX_VALUE

@@ -15,14 +15,14 @@ import dev.waggle.protocol.AgentMessage.Hello;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Writes what a node says of itself when it opens a session: only what is not known yet. */
+/** Stores what a node reports when it opens a session, if anything has changed. */
 final class NodeRegistration {
   private NodeRegistration() {}
 
   /**
-   * Makes the node ready, unless it is Down for its engine: then its heartbeats decide.
+   * Makes the node Ready. If it is Down because of its engine, a later heartbeat does that.
    *
-   * @param address without port, from which the node talks
+   * @param address the node's source address, without port
    */
   static void register(
       Draft draft, Node node, Hello hello, String address, DecisionContext context) {
@@ -47,7 +47,7 @@ final class NodeRegistration {
     }
   }
 
-  /** Whether it was a node of this swarm and was taken out of it; its id never comes back. */
+  /** Returns whether the node was removed from this swarm. Node ids are never reused. */
   static boolean wasRemoved(ClusterState state, NodeId node) {
     return state
         .cluster()

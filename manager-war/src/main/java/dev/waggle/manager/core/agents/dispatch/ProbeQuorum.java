@@ -5,8 +5,8 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.spec.Role;
 
 /**
- * Who must agree that a machine does not answer: a majority of the managers, each asking from
- * itself. One or two managers cannot outvote a broken cable; there the leader alone decides.
+ * The managers whose probes must fail before a machine counts as off: a majority. With one or two
+ * managers, a majority cannot rule out a broken link, so the leader decides alone.
  *
  * @param me the leader
  */
@@ -26,13 +26,13 @@ record ProbeQuorum(NodeId me, int managers) {
     return managers < NO_MAJORITY_POSSIBLE;
   }
 
-  /** Whether enough of them asked in vain since the node's last sign of life. */
+  /** Returns whether enough managers' probes have failed since the node's last sign of life. */
   boolean agrees(Watch watch) {
     int needed = managers <= NO_MAJORITY_POSSIBLE ? 1 : managers / 2 + 1;
     return watch.isInVain(me) && watch.judges() >= needed;
   }
 
-  /** Whether somebody else than the leader asked in vain, too. */
+  /** Returns whether a probe from another manager than the leader has failed. */
   boolean isSecondedBy(Watch watch) {
     return watch.judges() > (watch.wasAskedInVainBy(me) ? 1 : 0);
   }

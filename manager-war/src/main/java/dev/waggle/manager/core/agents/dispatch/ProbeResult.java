@@ -4,15 +4,15 @@ import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 
 /**
- * What one manager found when it asked a node's kernel.
+ * The result of one manager's TCP probe of a node.
  *
- * @param judge the manager that asked
- * @param answered accepted or refused; not answered is a time-out, or no route
- * @param sentAtMillis of the {@link ProbeRequest}
- * @param lockedInBoot if the node itself answered that it is locked: the boot id of its kernel
- * @param startingInBoot the same if it answered that it is starting
- * @param leaderExpired whether agents refused the leader's certificate then, which only an external
- *     CA can renew
+ * @param judge the manager that probed
+ * @param answered true if the connection was accepted or refused; false on a timeout or no route
+ * @param sentAtMillis copied from the {@link ProbeRequest}
+ * @param lockedInBoot the node's boot id, if it reported that it is locked
+ * @param startingInBoot the node's boot id, if it reported that it is starting
+ * @param leaderExpired whether the leader's certificate had expired and was waiting for an external
+ *     CA, so that agents refused it
  */
 public record ProbeResult(
     NodeId node,
@@ -23,18 +23,18 @@ public record ProbeResult(
     Optional<String> startingInBoot,
     boolean leaderExpired) {
 
-  /** Of the kernel alone. */
+  /** Creates the result of a plain connect, without a greeting. */
   public ProbeResult(NodeId node, NodeId judge, boolean answered, long sentAtMillis) {
     this(node, judge, answered, sentAtMillis, Optional.empty(), Optional.empty(), false);
   }
 
-  /** With the node's own word that it is locked. */
+  /** Adds the node's report that it is locked. */
   public ProbeResult locked(String bootId) {
     return new ProbeResult(
         node, judge, answered, sentAtMillis, Optional.of(bootId), startingInBoot, leaderExpired);
   }
 
-  /** With the node's own word that it is starting. */
+  /** Adds the node's report that it is starting. */
   public ProbeResult starting(String bootId) {
     return new ProbeResult(
         node, judge, answered, sentAtMillis, lockedInBoot, Optional.of(bootId), leaderExpired);

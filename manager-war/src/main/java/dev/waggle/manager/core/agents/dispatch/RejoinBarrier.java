@@ -13,7 +13,7 @@ import java.util.Set;
 /**
  * The rule that the nodes of a restored swarm rejoin together. A node that rejoins stops the
  * containers that are newer than the backup, and nothing replaces them before the last node is
- * back. So each node leaves its containers alone until all are willing. Confined to the control
+ * back. So each node leaves its containers alone until all have connected. Confined to the control
  * thread.
  */
 final class RejoinBarrier {
@@ -28,9 +28,9 @@ final class RejoinBarrier {
   private final Set<NodeId> willing = new HashSet<>();
 
   /**
-   * Whether the node is kept out because the backup's swarm was seen to run. It would follow any
-   * epoch only because its managers are away, and one that was told to rejoin names this epoch. A
-   * node that was removed here must not hear of that either.
+   * Returns whether to refuse the node because the original swarm was seen running. A hello without
+   * an epoch only means that the node's managers are unreachable; after {@code waggle rejoin} it
+   * names this epoch. This also keeps a node from learning that it was removed here.
    */
   static boolean leavesToRival(ClusterState state, Hello hello) {
     return hello.life().isEmpty()
@@ -46,7 +46,7 @@ final class RejoinBarrier {
             .orElse(true);
   }
 
-  /** The node would follow this epoch; returns whether it may. */
+  /** Records that the node is ready to rejoin, and returns whether it may do so now. */
   boolean admits(ClusterState state, Node node) {
     if (!NodeStanding.isAwaited(node)) {
       return true;

@@ -26,26 +26,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The open assignment streams of one manager. Confined to the control thread. Between two sends it
- * collects whom the applied entries concern, so that an entry costs nothing for all other nodes.
- * What has to visit every stream is done in sweeps: after a change, at a {@link Pace}.
+ * The leader's open assignment streams. Confined to the control thread. It collects the nodes that
+ * applied entries affect, so an entry costs nothing for other nodes. Work that visits all streams
+ * is done in sweeps, which run after a change and are throttled by a {@link Pace}.
  */
 public final class SessionFeeds {
 
-  /**
-   * So many nodes renew at a time in a root rotation: each costs the leader handshakes and writes.
-   */
+  /** Limits concurrent renewals in a root rotation: each costs handshakes and writes. */
   private static final int RENEWING = 30;
 
   private static final int SWEPT_PER_MILLI = 10;
 
-  /** No version reads its sequence, so all streams share one message. */
+  /** No agent version reads the sequence number, so all streams share one message. */
   private static final ManagerMessage KEEP_ALIVE = new ManagerMessage.KeepAlive(0);
 
-  /** A leader that writes may stall, and then needs all of its agents' patience. */
+  /** Keep-alives slow down only when idle: a busy leader may stall, and needs the margin. */
   private static final int IDLE_AFTER_SECONDS = 10;
 
-  /** A table of so many rows may take seconds to reach all nodes. */
+  /** A network table with this many rows may take seconds to reach all nodes. */
   private static final int LARGE_TABLE = 1_000;
 
   private static final long LARGE_TABLE_MILLIS = 20_000;
@@ -63,7 +61,7 @@ public final class SessionFeeds {
   private long sweptRevision;
   private long secondsWithoutEntry;
 
-  /** One session's stream, and what it has been told. */
+  /** One session's stream, and what has been sent on it. */
   private static final class Open {
     private final SessionId session;
     private final Stream stream;
@@ -77,7 +75,7 @@ public final class SessionFeeds {
     private long imageQuestion;
     private final VolumeFeed volumes = new VolumeFeed();
 
-    /** By the sequence before a large table, until when that holds up the later assignments. */
+    /** For each large table in transit: the sequence before it, and until when lag is fine. */
     private final SortedMap<Long, Long> heldUp = new TreeMap<>();
 
     Open(SessionId session, Stream stream, AssignmentFeed feed) {
@@ -87,19 +85,18 @@ public final class SessionFeeds {
     }
   }
 
-  /** Without any stream yet. */
   public SessionFeeds(Dispatcher dispatcher) {
     this.dispatcher = dispatcher;
     this.tables = new TableFeeds(dispatcher.reports(), dispatcher.impairments(), dispatcher);
   }
 
-  /** Streams of another term are over. */
+  /** Closes the streams of the previous term. */
   public void newTerm(long newTerm) {
     closeAll();
     term = newTerm;
   }
 
-  /** This entry is in the next state that is sent. */
+  /** Records which nodes an applied entry affects, for the next send. */
   public void applied(Applied entry) {
     tables.applied(entry);
     secondsWithoutEntry = 0;
@@ -109,8 +106,8 @@ public final class SessionFeeds {
         .filter(open::containsKey)
         .forEach(concerned::add);
     if (events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.CLUSTER)) {
-      concerned.addAll(open.keySet()); // it may be in a new life
-      nodesMayDiffer = true; // or at another step of a root rotation
+      concerned.addAll(open.keySet()); // the epoch may have changed
+      nodesMayDiffer = true; // or the step of a root rotation
     }
     if (events.stream().anyMatch(AssignmentPlanner::concernsAll)) {
       concerned.addAll(open.keySet());
@@ -119,7 +116,7 @@ public final class SessionFeeds {
     nodesMayDiffer |= events.stream().anyMatch(e -> e.ref().kind() == ObjectKind.NODE);
   }
 
-  /** Anything may differ in the next state that is sent. */
+  /** Marks all nodes as affected, after the state was replaced by a snapshot. */
   public void restored() {
     tables.restored();
     concerned.addAll(open.keySet());
@@ -147,7 +144,7 @@ public final class SessionFeeds {
     return found.heldUp.isEmpty() ? found.feed.sequence() : found.heldUp.firstKey();
   }
 
-  /** Notes what a heartbeat says of the table, and of other nodes' containers. */
+  /** Records the node's applied network table, and other nodes' containers on its engine. */
   public void heard(NodeId node, Heartbeat beat) {
     Open found = open.get(node);
     if (found != null) {
@@ -160,7 +157,7 @@ public final class SessionFeeds {
     }
   }
 
-  /** Seconds between keep-alives: two fifths of the agent's patience at most. */
+  /** Returns the seconds between keep-alives: at most two fifths of the agent's timeout. */
   private static int idleEvery(Duration patience) {
     return patience.toSeconds() >= 8 ? 3 : patience.toSeconds() >= 5 ? 2 : 1;
   }
@@ -179,10 +176,10 @@ public final class SessionFeeds {
   }
 
   /**
-   * Tells each session what is new in the state.
+   * Sends each session its changes.
    *
    * @param moreFollows whether further entries of the same round are being written. A large swarm
-   *     then waits for them, until the table's longest rest is over: each entry would cost a
+   *     then waits for them, up to the network table's maximum delay: each entry would cost a
    *     message to every node, and hold up the next entry
    */
   public void send(ClusterState state, boolean moreFollows, long nowMillis) {
@@ -266,7 +263,7 @@ public final class SessionFeeds {
         .ifPresent(orders -> deliver(node, stream, orders));
   }
 
-  /** Tells the first nodes that have reported other credentials to fetch those with this mark. */
+  /** Asks the next batch of nodes with outdated CA trust to renew their certificates. */
   private void renewals(ClusterState state, String trust) {
     Optional<String> wanted = Optional.of(trust);
     List<Node> due =
@@ -285,7 +282,7 @@ public final class SessionFeeds {
     }
   }
 
-  /** An agent that does not know the managers of today finds none when this one is gone. */
+  /** Sends the current managers, which an agent needs to find the next leader. */
   private void managers(List<ManagerAddress> now) {
     new TreeMap<>(open)
         .forEach(
@@ -308,12 +305,12 @@ public final class SessionFeeds {
   }
 
   /**
-   * Shows all agents at once that their leader works; called each second. It must come from the
-   * control thread: an agent that hears it follows no later epoch.
+   * Sends keep-alives; called each second. They must come from the control thread, to prove that
+   * the leader works: an agent that receives them does not switch to a later epoch.
    */
   public void keepAlive() {
     secondsWithoutEntry++;
-    wantsSweep = true; // which notes that the nodes still have the newest table
+    wantsSweep = true; // the sweep records that the nodes still have the newest table
     new TreeMap<>(open)
         .forEach(
             (node, stream) -> {
@@ -348,7 +345,6 @@ public final class SessionFeeds {
     Optional.ofNullable(open.remove(node)).ifPresent(closed -> closed.stream.close());
   }
 
-  /** Ends all streams. */
   public void closeAll() {
     open.values().forEach(stream -> stream.stream.close());
     open.keySet().forEach(tables::closed);

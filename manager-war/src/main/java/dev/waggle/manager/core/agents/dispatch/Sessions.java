@@ -14,25 +14,23 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Who has a session with this leader in this term. Soft; touched by the control thread only. */
+/** The agents' sessions in this term. Not replicated; confined to the control thread. */
 final class Sessions {
   private static final int BEATS_BEHIND = 3;
 
   /** The first message holds all tasks, secrets and configs: over a slow line it takes a while. */
   private static final int BEATS_BEFORE_THE_FIRST = 20;
 
-  /**
-   * An agent that reports on networks also beats after each table: so close, beats count as one.
-   */
+  /** Closer heartbeats count as one, since agents also send one after each network table. */
   private static final long ONE_BEAT_MILLIS = 900;
 
-  /** As a sequence: the first beat shows no progress. */
+  /** The initial sequence, chosen so that the first heartbeat does not count as progress. */
   private static final long NO_BEAT_YET = Long.MAX_VALUE;
 
-  /** A new epoch is above all that agents report, so a made-up one must leave room. */
+  /** Caps reported epochs. A new epoch exceeds them all, so a forged one must leave room. */
   private static final long HIGHEST_EPOCH = 1L << 40;
 
-  /** In the order in which they were last heard. */
+  /** Ordered by the time of the last heartbeat. */
   private final Map<NodeId, Session> byNode = new LinkedHashMap<>();
 
   private final SortedMap<NodeId, Long> claimed = new TreeMap<>();
@@ -78,7 +76,7 @@ final class Sessions {
           beat.network());
     }
 
-    /** Whether both say the same, apart from how far the node has followed its stream. */
+    /** Returns whether both report the same, ignoring the progress on the stream. */
     boolean saysSameAs(Session other) {
       return notReady.equals(other.notReady)
           && remark.equals(other.remark)
@@ -91,7 +89,7 @@ final class Sessions {
     }
   }
 
-  /** Grows when a session begins or ends, or its node says something new of itself. */
+  /** Returns a counter that grows when a session begins, ends or reports a change. */
   long revision() {
     return revision;
   }
@@ -106,7 +104,7 @@ final class Sessions {
     claimed.clear();
   }
 
-  /** Whether another process of the node was heard in a session since then: its disk was cloned. */
+  /** Returns whether another process holds a live session of this node: a cloned disk. */
   boolean isHeldByAnother(NodeId node, String processId, long sinceMillis) {
     return held(node)
         .filter(session -> !session.processId().equals(processId))
@@ -150,18 +148,18 @@ final class Sessions {
   }
 
   /**
-   * Takes a heartbeat of the current session.
+   * Processes a heartbeat of the current session.
    *
    * @param sent sequence of the last assignment message that was sent in the session
-   * @return whether the session goes on: an agent that takes nothing new for three beats opens a
-   *     new one, unless it refuses what it is sent, or still reads the first message
+   * @return false if the session ends because the agent made no progress for three heartbeats. An
+   *     agent that refuses its assignments is exempt, and the first message gets more time
    */
   boolean beat(NodeId node, Heartbeat beat, long sent, long nowMillis) {
     Session session = held(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
     beat.refused()
         .filter(held -> held.epoch() <= HIGHEST_EPOCH)
         .ifPresent(held -> highestEpoch = Math.max(highestEpoch, held.epoch()));
-    // While a large service starts, some message is on its way at every beat.
+    // Lag alone is normal: while a large service starts, some message is always in transit.
     boolean isBehind =
         beat.sequence() < sent && beat.sequence() <= session.sequence() && beat.refused().isEmpty();
     boolean counts =
@@ -186,7 +184,7 @@ final class Sessions {
     return "the agent has seen a newer state of the swarm (" + fence + ") than this manager has";
   }
 
-  /** Of those that agents hold and this swarm has not come to; 0 if there was none. */
+  /** Returns the highest epoch of the agents that are ahead of this swarm; 0 if none is. */
   long highestEpoch() {
     return highestEpoch;
   }
@@ -203,7 +201,7 @@ final class Sessions {
     }
   }
 
-  /** Ends the sessions that were not heard of since {@code sinceMillis}. */
+  /** Ends the sessions without a heartbeat since {@code sinceMillis}. */
   void expire(long sinceMillis) {
     Iterator<Session> oldest = byNode.values().iterator();
     while (oldest.hasNext() && oldest.next().heardMillis() <= sinceMillis) {
@@ -212,7 +210,7 @@ final class Sessions {
     }
   }
 
-  /** After a pause of this process nobody is blamed for what it did not hear. */
+  /** Restarts all session timeouts, after this process was paused. */
   void forgive(long nowMillis) {
     byNode.replaceAll((node, session) -> session.heard(nowMillis));
   }
@@ -226,12 +224,12 @@ final class Sessions {
     return held(node).flatMap(Session::notReady);
   }
 
-  /** What the node says of itself though it can take tasks. */
+  /** Returns the node's own warning, which does not keep it from taking tasks. */
   Optional<String> remark(NodeId node) {
     return held(node).flatMap(Session::remark);
   }
 
-  /** Other nodes of which the node's engine has containers. */
+  /** Returns the other nodes that have containers on this node's engine. */
   List<NodeId> beside(NodeId node) {
     return held(node).map(Session::beside).orElse(List.of());
   }

@@ -3,5 +3,5 @@ package dev.waggle.manager.core.agents.dispatch;
 import dev.waggle.model.id.NodeId;
 import java.util.Map;
 
-/** How the leader shows nodes where that differs from what is written, for other managers. */
+/** The live node statuses that differ from the stored ones, as the leader sends to followers. */
 public record ShownAnswer(Map<NodeId, ShownStatus> nodes) {}

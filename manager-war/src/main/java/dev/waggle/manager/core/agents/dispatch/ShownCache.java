@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The last result of {@link ShownNodes}, until what it reads has changed. */
+/** Caches the result of {@link ShownNodes} until its inputs change. */
 final class ShownCache {
   private static final int SHOWN_PER_MILLI = 2;
 
-  /** Some remarks end with time alone. */
+  /** The maximum age of the result, since some messages expire without an event. */
   private static final long LONGEST_MILLIS = 10_000;
 
   private final Pace pace = new Pace();

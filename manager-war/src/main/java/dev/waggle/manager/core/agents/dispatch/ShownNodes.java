@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How nodes are to be shown where that differs from what is written: without a session in this
- * term, or not ready by their own word.
+ * Computes the live node statuses that differ from the stored ones: of nodes that have no session
+ * in this term, or report a problem.
  */
 record ShownNodes(
     Sessions sessions,

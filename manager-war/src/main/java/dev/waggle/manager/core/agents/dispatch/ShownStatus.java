@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** A node's status as the leader shows it, without writing it. */
+/** A node's live status, which the leader displays but does not store. */
 public record ShownStatus(NodeState state, String message) {
-  /** False if it only repeats what the operator has chosen. */
+  /** Returns false if the status only mentions a mode that the operator has chosen. */
   public boolean isTrouble() {
     return state != NodeState.READY || !message.equals(NetworkRemarks.LOCAL_MODE);
   }
 
-  /** The written status with this in front of it. */
+  /** Returns the stored status, overridden by this state and message. */
   public NodeStatus over(NodeStatus written) {
     return written.withState(state).withMessage(message);
   }
 
-  /** Whose containers are on a node's engine and nobody looks after: perhaps its former self's. */
+  /** Warns of containers left on a node's engine by a Down node, such as its former identity. */
   static Optional<ShownStatus> beside(ClusterState state, List<NodeId> others) {
     List<Node> down =
         others.stream()

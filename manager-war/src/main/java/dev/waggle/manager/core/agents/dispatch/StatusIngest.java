@@ -15,16 +15,16 @@ import dev.waggle.protocol.TaskStatusUpdate;
 import java.util.List;
 import java.util.Optional;
 
-/** What agents report of their tasks. An observed state never goes back. */
+/** Stores the task statuses that agents report. An observed state never goes back. */
 final class StatusIngest {
   private StatusIngest() {}
 
   /**
-   * Takes what a batch says of the node's own tasks. Others are skipped, and cost these nothing:
-   * they were removed meanwhile, or are left over from when the node was another one.
+   * Stores the statuses of the node's own tasks. Other tasks are skipped without failing the batch:
+   * they were removed meanwhile, or belong to a former identity of the node.
    *
-   * @param postponed told if the budget had no room for a status that changes no state
-   * @return how many statuses were news
+   * @param postponed called if the budget had no room for a status that changes no state
+   * @return the number of statuses that changed something
    */
   static Verdict<Integer> take(
       Draft draft,
@@ -87,14 +87,14 @@ final class StatusIngest {
     return !told.state().isBefore(task.state()) && !isKnown(told, task.status());
   }
 
-  /** Of a task that counts as rejected since it was evicted: its successor waits for this. */
+  /** An evicted task is already stored as rejected, but its replacement awaits the real exit. */
   private static boolean isAwaitedEnd(Task task, TaskStatus told) {
     return told.state().isTerminal() && RestartRule.isEndAwaited(task);
   }
 
   /**
-   * Each session tells all again: what the leader wrote beside a status, such as that an end is
-   * overdue, the agent does not know and does not take back.
+   * Ignores an error that the leader added, such as an overdue shutdown. The agent resends all
+   * statuses in each session, and that must not erase it.
    */
   private static boolean isKnown(TaskStatus told, TaskStatus known) {
     TaskStatus annotated =

@@ -8,26 +8,26 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The heartbeats that wait for the leader's next turn. Only a node's newest one waits: they would
- * pile up without a limit, and count as beats of lag. Guarded by its owner.
+ * Queues heartbeats for the leader's next turn. Keeps only each node's newest one: others would
+ * pile up without limit, and count as lag. Not thread-safe.
  */
 public final class UnreadBeats {
   private Map<NodeId, Unread> byNode = new LinkedHashMap<>();
 
   /**
-   * @param arrivedMillis by a clock of the process. A node's silence counts from then
+   * @param arrivedMillis by the process clock; the node's timeout counts from then
    */
   public record Unread(NodeId node, SessionId session, Heartbeat beat, long arrivedMillis) {}
 
   public void add(NodeId node, SessionId session, Heartbeat beat, long processMillis) {
     Unread before = byNode.remove(node);
-    // Only one heartbeat carries a sample, so the next one inherits it.
+    // A usage sample is sent only once, so carry it over from the replaced heartbeat.
     Heartbeat newest =
         before == null ? beat : beat.reporting(beat.usage().or(before.beat()::usage));
     byNode.put(node, new Unread(node, session, newest, processMillis));
   }
 
-  /** Hands each out once, in the order of arrival. */
+  /** Removes and returns all heartbeats, in the order of arrival. */
   public Collection<Unread> take() {
     Collection<Unread> all = byNode.values();
     byNode = new LinkedHashMap<>();

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What one session is told of cluster volumes: all its orders, whenever they differ. */
+/** Sends one session all its orders for cluster volumes, whenever they change. */
 final class VolumeFeed {
   private Optional<ManagerMessage.Volumes> told = Optional.empty();
 
@@ -37,7 +37,7 @@ final class VolumeFeed {
   }
 
   Optional<ManagerMessage.Volumes> next(ClusterState state, Node node, long term) {
-    // A node with a plugin also hears that there is no order: then it unmounts what it has.
+    // A node with a CSI plugin also gets an empty list, so that it unmounts leftovers.
     boolean listens = told.isPresent() || node.description().csiInfo().isPresent();
     List<VolumeOrder> orders =
         state.volumes().isEmpty() ? List.of() : VolumeOrders.of(state, node.id());

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** When one node was last heard of, by whom, and who asked it in vain since. */
+/** One node's last signs of life, and the probes that have failed since. */
 final class Watch {
   private static final long NEVER = Long.MIN_VALUE;
   private static final int PROBES = 2;
@@ -27,7 +27,7 @@ final class Watch {
   private int unanswered;
   private long excusedMillis;
 
-  /** As if it had been heard at {@code sinceMillis}: silence is counted from then. */
+  /** Starts as if a heartbeat had arrived at {@code sinceMillis}. */
   Watch(long sinceMillis) {
     beatMillis = sinceMillis;
   }
@@ -40,7 +40,7 @@ final class Watch {
     vain.clear();
   }
 
-  /** The log's traffic: what came before this leader was elected counts, too. */
+  /** Records Raft contact, which may date from before this leader's election. */
   void raft(long atMillis) {
     if (!heard) {
       beatMillis = Math.min(beatMillis, atMillis);
@@ -62,7 +62,7 @@ final class Watch {
       unanswered = Math.min(PROBES, unanswered + 1);
     }
     if (result.answered()) {
-      answersNew |= result.lockedInBoot().isEmpty(); // that comes from another port
+      answersNew |= result.lockedInBoot().isEmpty(); // "locked" is not from the probe port
       answerMillis = Math.max(answerMillis, result.sentAtMillis());
       answerToMeMillis =
           mine ? Math.max(answerToMeMillis, result.sentAtMillis()) : answerToMeMillis;
@@ -73,14 +73,14 @@ final class Watch {
     }
   }
 
-  /** The judge was paused: silence is counted anew, and more probes must be in vain. */
+  /** Restarts the timeout after a pause of the leader, and requires more failed probes. */
   void forgive(long nowMillis) {
     probesNeeded = PROBES_AFTER_PAUSE;
     beatMillis = Math.max(beatMillis, nowMillis);
     vain.clear();
   }
 
-  /** So much more of its present silence is not its fault. */
+  /** Extends the timeout, until the next heartbeat. */
   void excuse(long millis, long mostMillis) {
     excusedMillis = Math.min(excusedMillis + millis, mostMillis);
   }
@@ -89,12 +89,12 @@ final class Watch {
     return excusedMillis;
   }
 
-  /** When it last said that it is locked. */
+  /** Returns when the node last reported that it is locked. */
   long lockedMillis(Node node) {
     return locked.millis(node);
   }
 
-  /** When it last said that it is starting. */
+  /** Returns when the node last reported that it is starting. */
   long startingMillis(Node node) {
     return starting.millis(node);
   }
@@ -103,22 +103,22 @@ final class Watch {
     return beatMillis;
   }
 
-  /** The newest sign of life of the machine, whoever got it. */
+  /** Returns the machine's last sign of life at any manager. */
   long signMillis() {
     return Math.max(beatMillis, Math.max(raftMillis, answerMillis));
   }
 
-  /** The same, without what other managers were answered. */
+  /** Returns the machine's last sign of life at the leader. */
   long signToMeMillis() {
     return Math.max(beatMillis, Math.max(raftMillis, answerToMeMillis));
   }
 
-  /** Whether the judge asked often enough without an answer since the last sign of life. */
+  /** Returns whether enough of that manager's probes failed since the last sign of life. */
   boolean isInVain(NodeId judge) {
     return vain.getOrDefault(judge, 0) >= probesNeeded;
   }
 
-  /** Whether the leader has asked in vain, and nobody has had a sign of life since it asked. */
+  /** Returns whether a probe of the leader failed after the last sign of life at any manager. */
   boolean isSilent() {
     return vainMillis > signMillis();
   }
@@ -127,7 +127,7 @@ final class Watch {
     return vain.containsKey(judge);
   }
 
-  /** Managers that asked in vain since the last answer to them. */
+  /** Returns the number of managers whose latest probe has failed. */
   int judges() {
     return vain.size();
   }
@@ -136,7 +136,7 @@ final class Watch {
     return probedMillis.isEmpty() || nowMillis - probedMillis.getAsLong() >= everyMillis;
   }
 
-  /** Whether the leader has asked in vain more than once, between heartbeats too. */
+  /** Returns whether at least two of the leader's probes failed, regardless of heartbeats. */
   boolean missedProbes() {
     return unanswered == PROBES;
   }
@@ -149,7 +149,7 @@ final class Watch {
     return answersNew;
   }
 
-  /** What a node says to a probe. It does not count after a reboot, which has ended all tasks. */
+  /** A node's greeting to a probe. It is ignored after a reboot, which has ended all tasks. */
   private static final class Word {
     private long millis = NEVER;
     private String bootId = "";

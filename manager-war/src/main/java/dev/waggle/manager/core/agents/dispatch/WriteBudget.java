@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How often each node may make the leader write: a token bucket for each, and one for all that are
- * not in the state. A task's step to a later state is free and earns a token, because the managers
- * decide how many tasks there are. Soft; touched by the control thread only.
+ * Limits the writes that each node can cause. Each node has a token bucket, and unknown nodes share
+ * one. Advancing a task's state is free and earns a token, because the managers control the number
+ * of tasks. Not replicated; confined to the control thread.
  */
 public final class WriteBudget {
 
@@ -22,7 +22,7 @@ public final class WriteBudget {
   static final int BURST = 2_000;
   static final int PER_SECOND = 5;
 
-  /** Only for what keeps a node in the swarm, so that its other writes cannot lock it out. */
+  /** Tokens reserved for sessions and renewals, so that other writes cannot lock a node out. */
   static final int RESERVE = 50;
 
   private static final long TOKEN_MILLIS = 1_000 / PER_SECOND;
@@ -46,7 +46,7 @@ public final class WriteBudget {
     }
   }
 
-  /** Takes the cost from the node's bucket, or nothing and says false. */
+  /** Takes the cost from the node's bucket. If it has too few tokens, returns false. */
   public boolean spend(ClusterState state, NodeId node, Cost cost, long nowMillis) {
     Optional<NodeId> bucket = Optional.of(node).filter(state.nodes()::contains);
     long next =
@@ -61,7 +61,7 @@ public final class WriteBudget {
     return true;
   }
 
-  /** Pays for the log entry of a report, unless a task takes a step in it. */
+  /** Charges for a report's log entry, unless the report advances a task's state. */
   boolean admits(ClusterState state, NodeId node, Statuses statuses, long nowMillis) {
     return StatusIngest.hasStep(state, node, statuses.updates())
         || spend(

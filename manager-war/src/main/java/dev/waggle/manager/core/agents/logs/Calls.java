@@ -3,29 +3,29 @@ package dev.waggle.manager.core.agents.logs;
 import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 
-/** Port to the connections that agents keep open for this manager. No call blocks. */
+/** The idle connections that agents keep open so this manager can call them. Never blocks. */
 public interface Calls {
   /** Takes the node's waiting connection; empty if there is none now, or too many are in use. */
   Optional<Call> call(NodeId node, Hearer hearer);
 
-  /** Whether somebody has just taken the node's connection, so that the next is on its way. */
+  /** Returns whether the node's connection was just taken, so its agent is opening the next. */
   boolean isRedialing(NodeId node);
 
-  /** Whether as many calls are under way as may be, to that node or in all. */
+  /** Returns whether the limit of open calls is reached, for that node or in total. */
   boolean isFull(NodeId node);
 
   /** A connection to an agent that belongs to one client. */
   interface Call {
     void send(byte[] bytes);
 
-    /** Asks for the next bytes. None are read unasked. */
+    /** Requests the next bytes. Nothing is read without a request. */
     void read();
 
-    /** Its hearer is told nothing more. */
+    /** Closes the connection. The listener gets no further callbacks. */
     void hangUp();
   }
 
-  /** Told on the thread that made the call, and never from within a method of the call. */
+  /** Receives a call's data on the thread that made the call, but never reentrantly. */
   interface Hearer {
     void heard(byte[] bytes);
 

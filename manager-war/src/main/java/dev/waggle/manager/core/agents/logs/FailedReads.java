@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The followed tasks that their node could not read, and when each is asked for again: ever less
- * often, since some log drivers can never be read.
+ * Schedules retries for followed tasks whose logs their node could not read. The pauses grow, since
+ * some log drivers can never be read.
  */
 final class FailedReads {
   private static final long LEAST_PAUSE_MILLIS = 1_000;
@@ -26,23 +26,23 @@ final class FailedReads {
     return since == null;
   }
 
-  /** The task has given a line, or is not wanted any more. */
+  /** Resets the backoff when the task has delivered a line or is no longer wanted. */
   void forget(TaskId task) {
     failingSince.remove(task);
     dueAt.remove(task);
   }
 
-  /** Those that the node is not reading now. */
+  /** Returns the tasks that wait for a retry. */
   Set<TaskId> waiting() {
     return Set.copyOf(dueAt.keySet());
   }
 
-  /** All are being asked for, by a new call. */
+  /** Cancels all pending retries, because a new call requests all tasks. */
   void endPauses() {
     dueAt.clear();
   }
 
-  /** Those whose pause is over; they wait no more. */
+  /** Removes and returns the tasks whose retry is due. */
   List<TaskId> takeDue(long nowMillis) {
     List<TaskId> due =
         dueAt.entrySet().stream()

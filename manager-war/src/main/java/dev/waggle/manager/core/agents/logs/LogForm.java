@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Lines as Docker's clients read them: frame header, time, details, text.
+ * Formats log lines for Docker clients: frame header, time, details, text.
  *
  * @param idsOnly whether the details leave out what the log driver adds, which are values of the
  *     environment and of labels
@@ -27,7 +27,7 @@ record LogForm(LogOrder order, boolean idsOnly) {
   private static final Pattern DETAIL = Pattern.compile("[\\w.~%+-]+=[\\w.~%+-]*");
   private static final int HEADER_BYTES = 8;
 
-  /** The beginning of a line; its rest follows as it is. */
+  /** Formats the first piece of a line. Further pieces are written unchanged. */
   ByteBuffer line(String node, LogPiece first) {
     String before =
         (order.timestamps() ? TIME.format(Instant.EPOCH.plusNanos(first.nanos())) : "")
@@ -43,7 +43,7 @@ record LogForm(LogOrder order, boolean idsOnly) {
         .flip();
   }
 
-  /** As a line of the task: the docker command ends at an error frame, or at a line of no task. */
+  /** Formats a warning as a task's line: the Docker CLI exits on error frames and other lines. */
   ByteBuffer warning(String node, TaskId task, long nanos, String words) {
     String text = "warning: " + Printable.line(words) + (order.terminal() ? "\r\n" : "\n");
     return line(
@@ -60,7 +60,7 @@ record LogForm(LogOrder order, boolean idsOnly) {
         all.put(detail.substring(0, equals), detail.substring(equals + 1));
       }
     }
-    // Encoded in another way, one of the next three keys would name another task to the client.
+    // Drop percent-encoded spellings of the next three keys, which could spoof another task.
     all.keySet().removeIf(key -> key.matches("(?i).*%(2e|6[1-9a-f]|7[0-9a]).*"));
     all.put("com.docker.swarm.node.id", node);
     all.put("com.docker.swarm.service.id", order.service().value());

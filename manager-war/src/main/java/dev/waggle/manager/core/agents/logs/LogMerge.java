@@ -24,15 +24,15 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * One client's answer to a request for logs. It reads from the nodes only while the client takes
- * what it is given. A follower gets lines as they come. Any other client gets them in the order of
- * time: each node sorts its own, and the next line of each node waits here. Belongs to one thread.
+ * Merges the logs from all nodes into one response, reading only as fast as the client does. With
+ * {@code --follow}, lines are passed on as they arrive. Otherwise they are sorted by time: each
+ * node sorts its own, and this class merges them. Confined to one thread.
  */
 public final class LogMerge {
-  /** So long a manager may need to apply what the leader has seen; then it shows what it knows. */
+  /** How long to wait for this manager to reach the leader's index before using its state. */
   private static final long CATCH_UP_MILLIS = 5_000;
 
-  /** A service with many tasks is looked through less often. */
+  /** Throttles the scan for new tasks in proportion to the service's size. */
   private static final int TASKS_PER_MILLI = 5;
 
   /** Where the answer goes. */
@@ -52,10 +52,10 @@ public final class LogMerge {
   private final Runnable news;
   private final long beganNanos;
 
-  /** In the order of their turns. One that is in the middle of a line stays the first. */
+  /** Served round-robin. A node that is in the middle of a line stays first. */
   private final Deque<NodeLogs> nodes = new ArrayDeque<>();
 
-  /** Their nodes are not among {@link #nodes}, and nothing more is read from them. */
+  /** The lines waiting to be merged. Their nodes are paused, and are not in {@link #nodes}. */
   private final Queue<Head> heads =
       new PriorityQueue<>(
           Comparator.comparingLong((Head head) -> head.line().nanos())
@@ -70,7 +70,7 @@ public final class LogMerge {
   private int padding;
 
   /**
-   * @param news asks for a {@link #turn} soon
+   * @param news schedules a {@link #turn}
    */
   public LogMerge(
       LogOrder order, boolean idsOnly, Calls calls, Output out, Runnable news, Instant began) {
@@ -83,11 +83,11 @@ public final class LogMerge {
   }
 
   /**
-   * Does what can be done now. To be called on news, when there is room again, and some times a
-   * second.
+   * Writes as much as possible. Call it when data arrives, when the output has room again, and
+   * several times a second.
    *
-   * @param millis since it began
-   * @return whether the answer is complete
+   * @param millis the time since the request began
+   * @return whether the response is complete
    */
   public boolean turn(ClusterState state, long millis) {
     nowMillis = millis;
@@ -135,7 +135,7 @@ public final class LogMerge {
     }
   }
 
-  /** The client has left. */
+  /** Closes all calls to nodes. */
   public void close() {
     nodes.forEach(NodeLogs::hangUp);
     nodes.clear();
@@ -145,14 +145,14 @@ public final class LogMerge {
 
   private void check(ClusterState state) {
     boolean first = checkedAt < 0;
-    // A node that cannot open all logs at once begins with those that it is asked for first.
+    // Oldest first: a node that cannot open all logs at once opens them in the requested order.
     List<Task> tasks =
         order.tasksIn(state).stream().sorted(Comparator.comparing(Task::createdAt)).toList();
     checkedAt = state.appliedIndex();
     nextCheckMillis = nowMillis + tasks.size() / TASKS_PER_MILLI;
     asked.removeIf(task -> !state.tasks().contains(task));
     missed.removeIf(node -> !state.nodes().contains(node));
-    // Of a task that starts later all lines are new, however late it is seen.
+    // A task that starts after the request is read from its first line.
     LogSelection selection = first ? order.selection() : order.selection().allSince(0);
     for (Task task : tasks) {
       if (mayHaveOutput(task) && asked.add(task.id())) {
@@ -215,7 +215,7 @@ public final class LogMerge {
       }
       pass(node, piece.get());
       if (piece.get().kind() == LogPiece.Kind.MORE && node.owed() == 0) {
-        news.run(); // the others have waited for this line: they come first
+        news.run(); // serve the nodes that have waited for this long line first
         break;
       }
     }
@@ -263,10 +263,10 @@ public final class LogMerge {
   }
 
   /**
-   * Fills the frame of a line that broke off, whose length the client was told, then warns. Among
-   * sorted lines warnings come last, which is where their time is.
+   * Pads a truncated line to the length in its frame header, then writes the warnings. In sorted
+   * output, warnings come last, since their timestamps are the newest.
    *
-   * @return whether that is done and there is room for more
+   * @return whether that is done and the output has room for more
    */
   private boolean writeOwn() {
     while (out.hasRoom()) {

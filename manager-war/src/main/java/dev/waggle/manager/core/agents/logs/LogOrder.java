@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param task empty for all tasks of the service
  * @param terminal whether the answer is plain bytes instead of frames
- * @param index of the state in which the leader found what was asked for
+ * @param index the log index at which the leader found the service or task
  */
 public record LogOrder(
     ServiceId service,

@@ -15,19 +15,17 @@ import java.util.function.Predicate;
 
 /** The logs that one reader still wants from one node, and the call that delivers them. */
 final class NodeLogs implements Calls.Hearer {
-  /** An agent speaks every second. Only time in which the reader waits for it counts. */
+  /** The read timeout; agents send every second. Only time spent waiting for the node counts. */
   static final long SILENCE_MILLIS = 5_000;
 
-  /** So often an agent tries to reach a manager that was away. */
+  /** The interval at which an agent reconnects to a manager. */
   static final long REDIAL_MILLIS = 1_000;
 
   private final NodeId id;
   private final boolean sorted;
   private final Runnable news;
 
-  /**
-   * What is to be asked of each task that has not ended, also when the call has to be made anew.
-   */
+  /** The remaining selection of each unfinished task, from which a new call can resume. */
   private final Map<TaskId, LogSelection> wanted = new LinkedHashMap<>();
 
   private final FailedReads failed = new FailedReads();
@@ -40,7 +38,7 @@ final class NodeLogs implements Calls.Hearer {
   private int owed;
 
   /**
-   * @param sorted whether the node is to sort the lines; then all tasks are wanted before the call
+   * @param sorted whether the node sorts the lines; if so, add all tasks before the call
    */
   NodeLogs(NodeId id, boolean sorted, Runnable news) {
     this.id = id;
@@ -52,7 +50,7 @@ final class NodeLogs implements Calls.Hearer {
     return id;
   }
 
-  /** Those that have not ended; who removes one gives it up. */
+  /** Returns a live view of the unfinished tasks. Removing a task stops reading its log. */
   Set<TaskId> tasks() {
     return wanted.keySet();
   }
@@ -63,9 +61,9 @@ final class NodeLogs implements Calls.Hearer {
   }
 
   /**
-   * Calls the node, unless that is done or has just failed.
+   * Calls the node, unless a call is open or has just failed.
    *
-   * @param beganNanos where a late call begins for a follower that wants only new lines
+   * @param beganNanos the request's time, from which a delayed call with {@code --tail 0} reads
    */
   void call(Calls calls, long nowMillis, long beganNanos) {
     if (call.isPresent() || nowMillis < nextCallMillis) {
@@ -116,7 +114,7 @@ final class NodeLogs implements Calls.Hearer {
     }
   }
 
-  /** The next piece; if none has come, more is read. */
+  /** Returns the next buffered piece. If there is none, requests more data. */
   Optional<LogPiece> next(long nowMillis) {
     try {
       Optional<LogPiece> piece = LogPiece.take(unread);
@@ -154,7 +152,7 @@ final class NodeLogs implements Calls.Hearer {
     }
   }
 
-  /** The end as the reader hears of it: without a fault of which it was warned already. */
+  /** Handles the end of a task's log. Strips an error that the client was already warned of. */
   private LogPiece end(LogPiece end, long nowMillis) {
     LogSelection selection = wanted.get(end.task());
     if (end.text().hasRemaining() && selection != null && selection.follow()) {
@@ -165,17 +163,17 @@ final class NodeLogs implements Calls.Hearer {
     return end;
   }
 
-  /** How many bytes are missing of the line that it has begun. */
+  /** Returns the number of bytes still missing from the current line. */
   int owed() {
     return owed;
   }
 
-  /** The reader does not read: that is not the node's silence. */
+  /** Resets the timeout while the node is not being read, since that is not its fault. */
   void excuse() {
     waitsSince = OptionalLong.empty();
   }
 
-  /** Why it is no use to wait, after {@link #next} gave nothing; words that follow its name. */
+  /** Returns why to give up after {@link #next} was empty, as text to follow the node's name. */
   Optional<String> fault(Calls calls, long nowMillis) {
     long waited = nowMillis - waitsSince.orElse(nowMillis);
     if (!broken.isEmpty()) {
@@ -194,7 +192,7 @@ final class NodeLogs implements Calls.Hearer {
             : "is not connected to this manager, or runs a version that cannot send logs");
   }
 
-  /** Ends the call. The next one goes on behind the last whole line of each task. */
+  /** Ends the call. The next call resumes after the last complete line of each task. */
   void giveUp(long nowMillis) {
     if (call.isPresent()) {
       nextCallMillis = nowMillis + REDIAL_MILLIS;

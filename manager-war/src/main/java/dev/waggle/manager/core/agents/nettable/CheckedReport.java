@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A node's report without what is too long or malformed.
+ * A node's network report, with oversized and malformed values removed.
  *
  * @param kept the part that goes into the state
  */
@@ -28,10 +28,10 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
   private static final int LEAST_MTU = 576;
   private static final int MOST_NETWORKS = 1_000;
 
-  /** Above jumbo frames there is only loopback, which says nothing of nodes that join later. */
+  /** An MTU above jumbo frames is loopback's, which would not suit nodes that join later. */
   private static final int MOST_MTU = 9_216;
 
-  /** A wider route is a way out, such as a VPN's 0.0.0.0/1, and no network of the host. */
+  /** A wider route is a default route, such as a VPN's 0.0.0.0/1, and not a host network. */
   private static final int SHORTEST_PREFIX = 8;
 
   static CheckedReport of(NetworkReport whole) {
@@ -59,7 +59,7 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
                 .toList(),
             said.otherAddresses().stream()
                 .filter(CheckedReport::isOfAMachine)
-                // Older nodes, which only a swarm on IPv4 has, cannot read the others.
+                // Omit IPv6 addresses in an IPv4 swarm: it may have older nodes, which reject them.
                 .filter(other -> Ipv6.is(address) || !Ipv6.is(other))
                 .map(Ipv6::canonical)
                 .distinct()
@@ -103,7 +103,7 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
         said.returned().stream().distinct().limit(MOST_NETWORKS).toList());
   }
 
-  /** Every node accepts VXLAN from it. No other machine sends from loopback or from a group. */
+  /** Excludes loopback and multicast, since every node accepts VXLAN from these addresses. */
   private static boolean isOfAMachine(String text) {
     if (Ipv6.is(text)) {
       return Ipv6.parse(text).filter(Ipv6::isRoutable).isPresent();
@@ -114,7 +114,7 @@ record CheckedReport(NodeNetwork.Reported kept, List<String> troubles) {
             first -> first != 0 && first != 127 && (first < 224 || first > 239 && first < 255));
   }
 
-  /** In its one spelling, so that no address gets two leases. */
+  /** Accepts only the canonical spelling, so that no address gets two leases. */
   private static boolean isIp(String text) {
     return Ipv4.parse(text).stream().anyMatch(number -> Ipv4.text(number).equals(text));
   }

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The leader's decision on the data path address and the tunnel key that a node reports. Nodes with
- * one address are one machine to all others, and get each other's traffic. The evidence is the
- * address that a node's session comes from, which the node cannot choose and every version has.
+ * Resolves conflicts over the data path address and the tunnel key that a node reports. Nodes with
+ * one address are one machine to all others, and get each other's traffic. The source address of a
+ * node's session decides: the node cannot choose it, and all versions store it.
  *
  * <pre>
  * the holder and the newcomer          the address
@@ -34,15 +34,15 @@ import java.util.stream.Stream;
 record Claims(ClusterState state, Predicate<NodeId> heard) {
 
   /**
-   * What comes of a report.
+   * The outcome of a report.
    *
-   * @param displaced other nodes, without what this one takes from them
+   * @param displaced the updated nodes that lose their address or key to this one
    */
   record Decision(Node node, Optional<String> refusal, List<Node> displaced) {}
 
   /**
    * @param stored the node as the state has it
-   * @param wanted the same with its report
+   * @param wanted the node with its new report applied
    */
   Decision decide(Node stored, Node wanted) {
     Optional<String> address = held(wanted).map(NodeNetwork.Reported::address);
@@ -72,7 +72,7 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
     return decideKey(stored, wanted, displaced);
   }
 
-  /** A VXLAN device has one family. A node that is Down may return, and keeps its row. */
+  /** A VXLAN device has one IP family. Down nodes count, too, because they may return. */
   private Optional<String> otherFamily(Node node, String address) {
     return others(
             node,
@@ -85,7 +85,7 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
                     .formatted(Ipv6.is(address) ? "IPv4" : "IPv6", name(other)));
   }
 
-  /** WireGuard knows a peer by its key, so a copy of it would take the peer's place. */
+  /** WireGuard identifies peers by key, so a duplicate key would replace the other peer. */
   private Decision decideKey(Node stored, Node wanted, List<Node> displaced) {
     NodeNetwork.Reported said = held(wanted).orElseThrow();
     Optional<String> key = said.tunnelKey();
@@ -112,7 +112,7 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
         .filter(other -> held(other).filter(which).isPresent() && !other.id().equals(node.id()));
   }
 
-  /** Empty for a node that has no row in the table and gets none. */
+  /** Returns the node's report; empty if it neither has nor needs a row in the table. */
   private static Optional<NodeNetwork.Reported> held(Node node) {
     return node.bookkeeping()
         .network()
@@ -140,8 +140,8 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
   }
 
   /**
-   * A leader's own source is its advertised address, which may be a NAT's. The boot id alone is no
-   * evidence: a node that starts or is locked tells it to whoever connects.
+   * Returns whether the node runs on the manager's machine, whose source address may be a NAT's.
+   * The boot id alone is no proof: a starting or locked node reveals it to any client.
    */
   private static boolean isOnManager(Node node, Node manager) {
     return manager.role() == Role.MANAGER
@@ -162,7 +162,7 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
     return node.status().addr().orElse("");
   }
 
-  /** Such a node is on a manager's machine. */
+  /** A node that connects over loopback is on a manager's machine. */
   private static boolean isLoopback(String source) {
     return source.startsWith("127.") || source.equals("::1") || source.equals("0:0:0:0:0:0:0:1");
   }
@@ -177,7 +177,7 @@ record Claims(ClusterState state, Predicate<NodeId> heard) {
         + node.description().hostname().filter(PlainWords.NAME).map(" (%s)"::formatted).orElse("");
   }
 
-  /** Without a number it has no row, whichever version leads. */
+  /** Clears the node's network data. With number 0, no version gives it a row in the table. */
   private static Node without(Node node, String why) {
     NodeNetwork.Reported nothing =
         held(node)

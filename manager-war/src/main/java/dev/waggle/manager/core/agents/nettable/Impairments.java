@@ -23,22 +23,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks how far each node follows the network table, and writes its {@link Impairment}. Confined
- * to the control thread.
+ * Tracks how far each node has applied the network table, and writes its {@link Impairment}. A node
+ * that falls behind is <em>sealed</em>: the addresses and VXLAN ids that its last table may contain
+ * are reserved for their owners. Confined to the control thread.
  *
  * <ul>
- *   <li>follows → sealed: it is away, or has applied nothing for 15 s that it was sent
+ *   <li>following → sealed: it has no session, or has applied no pending change for 15 s
  *   <li>sealed → unsealed: it opens a session
- *   <li>unsealed → sealed: as from follows; the numbers of both times count
- *   <li>sealed, unsealed → follows: it has applied the whole table of this session
+ *   <li>unsealed → sealed: it falls behind again; both reservations count
+ *   <li>sealed, unsealed → following: it has applied the whole table of this session
  *   <li>any → no impairment: it has left the swarm, or has been Down for a day
  * </ul>
  *
- * What is freed goes to another service only when each node that is not sealed has confirmed it.
+ * A freed address goes to another service only after all nodes that are not sealed have confirmed.
  *
- * <p>When many nodes of a large swarm lag, the leader is the bottleneck. Sealing them would add to
- * its load. So these nodes get five minutes, unless something is freed: the next leader knows of
- * that only by the seal.
+ * <p>When many nodes of a large swarm lag, the leader is the bottleneck, and sealing them would add
+ * load. So they get five minutes, unless an address is freed: only the seal records that for the
+ * next leader.
  */
 public final class Impairments {
   private static final long LAG_MILLIS = 15_000;
@@ -48,7 +49,7 @@ public final class Impairments {
   /** The search for missed changes visits every task, so in a large state it is rarer. */
   private static final long TASKS_PER_MILLI = 2;
 
-  /** A crowd is more than one in so many nodes. */
+  /** The longer timeout applies if more than one node in this many lags. */
   private static final int CROWD_SHARE = 10;
 
   private static final long CROWD_MILLIS = 300_000;
@@ -66,15 +67,15 @@ public final class Impairments {
   public interface Presence {
     boolean hasSession(NodeId node);
 
-    /** When it was last heard, if it has no session and has had the time to open one. */
+    /** Returns the last heartbeat of a node that has no session despite time to open one. */
     OptionalLong awaySince(NodeId node);
 
-    /** What it has said in this term; empty if it has not been heard. */
+    /** Returns the faults that the node reported in this term; empty before its heartbeat. */
     Optional<NodeFaults> faults(NodeId node);
   }
 
   /**
-   * A change that the tasks of a node do not know.
+   * A network change that has not reached a node's tasks.
    *
    * @param sinceMillis when this leader found the first one
    */
@@ -84,15 +85,15 @@ public final class Impairments {
     private long knownIndex;
     private long progressMillis;
 
-    /** When it was sent its first table of this term; until then, when it opened a session. */
+    /** When the node was sent its first table of this term, or else opened its session. */
     private OptionalLong owesSinceMillis = OptionalLong.empty();
 
     private boolean wasSentTable;
 
-    /** Whether it has confirmed nothing in its session yet. */
+    /** Whether the node has confirmed no table in its session yet. */
     private boolean isNew = true;
 
-    /** Whether it has confirmed something since it opened its session, or was sealed. */
+    /** Whether the node has confirmed a table since it opened its session or was sealed. */
     private boolean follows;
 
     Standing(long knownIndex, long nowMillis) {
@@ -100,7 +101,7 @@ public final class Impairments {
       this.progressMillis = nowMillis;
     }
 
-    /** One that still looks for the leader does not lag: {@link Presence} limits that wait. */
+    /** A node that has not connected yet does not lag: {@link Presence} limits that wait. */
     boolean lags(long nowMillis) {
       return nowMillis - Math.max(progressMillis, owesSinceMillis.orElse(nowMillis)) >= LAG_MILLIS;
     }
@@ -132,12 +133,12 @@ public final class Impairments {
     releases.confirmedUpTo(assumed);
   }
 
-  /** After a pause of this process nobody is blamed for what it did not hear. */
+  /** Restarts all lag timeouts, after this process was paused. */
   public void forgive(long nowMillis) {
     standings.values().forEach(standing -> standing.progressMillis = nowMillis);
   }
 
-  /** The node opens a session in this round, before it is sent any table. */
+  /** Called when the node opens a session, before it is sent any table. */
   public void opened(ClusterState state, Node node, long nowMillis) {
     Standing standing = standing(state, node.id(), nowMillis);
     standing.isNew = true;
@@ -159,7 +160,7 @@ public final class Impairments {
     }
   }
 
-  /** What the node says of itself has changed. */
+  /** Called when the node's reported faults have changed. */
   public void reported(NodeId node) {
     due.add(node);
   }
@@ -178,7 +179,7 @@ public final class Impairments {
     }
   }
 
-  /** All confirmations of this turn are told. */
+  /** Called after the last confirmation of a turn. */
   void confirmedAll(ClusterState state, long nowMillis) {
     if (releases.isAwaited()) {
       confirm(state, nowMillis);
@@ -220,7 +221,7 @@ public final class Impairments {
     return behind * CROWD_SHARE > state.nodes().size();
   }
 
-  /** Empty while it follows the table, or may be about to. */
+  /** Returns since when the node is behind; empty if it is current or still connecting. */
   private OptionalLong behindSince(Node node, Standing standing, long nowMillis) {
     OptionalLong away = presence.awaySince(node.id());
     return away.isEmpty() && standing.lags(nowMillis)
@@ -234,7 +235,7 @@ public final class Impairments {
 
   /** Writes what differs from the state; the allocator comes after it in the round. */
   public void write(Draft draft, long nowMillis) {
-    // An impairment changes nothing of what these read.
+    // Can be shared by all nodes: writing an impairment does not change its inputs.
     Optional<LastTables> tables = Optional.of(new LastTables(draft.state(), releases));
     for (NodeId id : due) {
       Optional<Node> node = draft.state().nodes().get(id);
@@ -249,14 +250,12 @@ public final class Impairments {
     confirm(draft.state(), nowMillis);
   }
 
-  /** By node, what its tasks miss. */
+  /** Returns the network change that each node's tasks have missed. */
   public SortedMap<NodeId, Missed> missed() {
     return Collections.unmodifiableSortedMap(missed);
   }
 
-  /**
-   * @param tables empty to learn only whether it differs from what is stored
-   */
+  /** Computes the impairment. Without {@code tables} it is only good for detecting a change. */
   private Impairment wanted(
       ClusterState state, Node node, long nowMillis, Optional<LastTables> tables) {
     Standing standing = standing(state, node.id(), nowMillis);
@@ -334,7 +333,7 @@ public final class Impairments {
     }
   }
 
-  /** Of a node whose tasks may miss something. */
+  /** Returns the last table of a node that is behind but not Down. */
   private static Optional<Impairment.LastTable> lastTable(Node node) {
     return Impairment.of(node).lastTable().filter(last -> isUp(node));
   }
@@ -343,7 +342,7 @@ public final class Impairments {
     return node.status().state() != NodeState.DOWN;
   }
 
-  /** Whether what is freed waits for its confirmation. */
+  /** Returns whether freed addresses wait for this node's confirmation. */
   private static boolean isCounted(ClusterState state, Node node, long nowMillis) {
     return hasNetworks(node) && !isSealed(node) && !isGivenUp(state, node, nowMillis);
   }
@@ -352,7 +351,7 @@ public final class Impairments {
     return node.bookkeeping().network().filter(part -> part.number() != 0).isPresent();
   }
 
-  /** Whether what is freed no longer waits for the node: its last table is pinned instead. */
+  /** Returns whether the node's last table is reserved, so that releases do not wait for it. */
   public static boolean isSealed(Node node) {
     return Impairment.of(node).lastTable().filter(Impairment.LastTable::sealed).isPresent();
   }

@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the table of a node that is behind may have, and which changes its tasks miss, in one state.
- * Hundreds of nodes fall behind together, so each network's tasks are visited once for all of them.
+ * Computes what a lagging node's network table may contain, and which changes its tasks miss.
+ * Hundreds of nodes can fall behind together, so results are cached per network, for one state.
  */
 final class LastTables {
   private static final int MOST_NAMES = 3;
@@ -46,10 +46,10 @@ final class LastTables {
   }
 
   /**
-   * All that is in use on the node's networks, what was freed without its knowledge, and what its
-   * impairment has already.
+   * Collects the addresses and VXLAN ids that the node may still route: those in use on its
+   * networks, those freed since {@code knownIndex}, and those already reserved for it.
    *
-   * @param knownIndex up to which it is known to have applied all changes
+   * @param knownIndex the index up to which the node has confirmed all changes
    */
   Impairment.LastTable seal(Node node, long knownIndex, long sinceMillis) {
     Map<String, NumberRuns> numbers = new TreeMap<>();
@@ -60,7 +60,7 @@ final class LastTables {
       add.accept(Holding.addresses(network), held(Holding.guests(network)));
     }
     add.accept(Holding.VNIS, held(Holding.VNIS));
-    // On any network: its last task there may have ended since.
+    // Include all networks: the node's last task on a network may have ended since.
     releases
         .after(knownIndex)
         .collect(Collectors.groupingBy(Holding::space))
@@ -86,7 +86,7 @@ final class LastTables {
         space, key -> NumberRuns.of(state.holdings().held(space).mapToLong(number -> number)));
   }
 
-  /** Those on which something of the node may ask, or be asked. */
+  /** Returns the networks on which the node may send or receive traffic. */
   private Set<NetworkId> networks(Node node) {
     Set<NetworkId> all = new HashSet<>(state.holdings().everywhere().keys().toList());
     state.tasksOn(node.id()).stream()

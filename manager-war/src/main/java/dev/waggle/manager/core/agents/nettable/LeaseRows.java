@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the table says of leases. */
+/** Builds the network table's rows for addresses leased to standalone containers. */
 final class LeaseRows {
-  /** A node inspects each container whose address is wanted, several times a second. */
+  /** Limited because a node inspects these addresses' containers several times a second. */
   private static final int MOST_WANTED_OF_A_NODE = 32;
 
   private LeaseRows() {}
 
-  /** Those of a node that is Down, too: its containers may still run. */
+  /** Returns the node's leases even if it is Down: its containers may still run. */
   static Stream<MemberRow> of(Node node) {
     return node.bookkeeping().network().stream()
         .flatMap(part -> part.leases().stream())
@@ -44,7 +44,7 @@ final class LeaseRows {
       if (part.filter(one -> one.recalled().contains(network)).isPresent()) {
         recalled.add(node.id());
       }
-      // Nobody waits at a node that is Down.
+      // Skip the requests of a Down node, where no client is waiting.
       part.filter(one -> node.status().state() != NodeState.DOWN)
           .ifPresent(one -> refused.addAll(refused(one, network)));
     }
@@ -55,7 +55,7 @@ final class LeaseRows {
             wanted(state, network, refused)));
   }
 
-  /** A request that names no address is served by that of any container that does not run. */
+  /** Returns the addresses to reclaim: those requested, or idle ones if the network is full. */
   private static List<String> wanted(
       ClusterState state, NetworkId network, List<LeaseClaims.Request> refused) {
     boolean isFull = refused.stream().anyMatch(request -> request.ip().isEmpty());

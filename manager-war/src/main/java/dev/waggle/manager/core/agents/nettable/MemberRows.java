@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The rows of tasks and guests. */
+/** Builds the network table's rows for tasks and standalone containers. */
 final class MemberRows {
   private static final int SHORT_ID = 12;
 
@@ -96,7 +96,7 @@ final class MemberRows {
     try {
       return Template.expandName(hostname, scope);
     } catch (TemplateException e) {
-      return ""; // it is too costly for a name, or its node rejects the task and says why
+      return ""; // the template is too costly, or invalid, which the task's node will report
     }
   }
 
@@ -127,7 +127,7 @@ final class MemberRows {
             .orElse(List.of()));
   }
 
-  /** A task of an older spec serves a port that it knows by its number or by its target. */
+  /** A task of an older spec serves a port if its published or its target port matches. */
   private static List<MeshPort> ports(ClusterState state, RetainedSpec spec) {
     List<MeshPort> own =
         ObjectRows.ports(spec.endpoint().orElse(EndpointSpec.EMPTY).portsOrEmpty());
@@ -156,9 +156,9 @@ final class MemberRows {
   }
 
   /**
-   * The guests and leases of all nodes, by their ids. Nodes that share an engine report the same
-   * ones, and a user may give one any address: each address stays with the machine that has leased
-   * it, else with the first that has it.
+   * Returns the rows of all standalone containers and leases, by id. Addresses can collide: nodes
+   * that share an engine report the same containers, and users can pick any address. An address
+   * goes to the machine that has leased it, or else to the first that reports it.
    */
   static Map<String, MemberRow> guests(ClusterState state) {
     Map<String, MemberRow> rows = new HashMap<>();

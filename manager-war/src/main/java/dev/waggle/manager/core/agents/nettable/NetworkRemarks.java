@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node's status says of its networks, by all that it depends on.
+ * Computes the network warnings in a node's status. The inputs also serve as a cache key.
  *
  * @param hasTasks whether any task of the swarm is on an overlay network
  */
@@ -25,7 +25,7 @@ public record NetworkRemarks(
   List<String> texts() {
     List<String> remarks = new ArrayList<>(report.troubles());
 
-    // Who runs nothing on networks is not troubled with what they would need.
+    // Warn of missing prerequisites only if overlay networks are in use.
     if (hasTasks
         || everywhere.stream().anyMatch(overlay -> overlay.network().spec().isAttachable())) {
       report.kept().lack().ifPresent(remarks::add);

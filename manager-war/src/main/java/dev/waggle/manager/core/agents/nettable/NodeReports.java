@@ -22,11 +22,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What nodes have reported of networks since they last opened a session. Writes the part that a new
- * leader needs, when it changes. Confined to the control thread.
+ * Holds the nodes' network reports of their current sessions. Stores the part that a new leader
+ * needs whenever it changes. Confined to the control thread.
  */
 public final class NodeReports {
-  /** An agent that has sent so many heartbeats without a report is taken for an older one. */
+  /** After this many heartbeats without a report, the agent counts as an older version. */
   private static final int BEATS_TO_REPORT = 10;
 
   private final Map<NodeId, Integer> bareBeats = new HashMap<>();
@@ -39,7 +39,7 @@ public final class NodeReports {
   /** Why a node has not got the address or the key that it reports. */
   private final Map<NodeId, String> refused = new HashMap<>();
 
-  /** The leader shows its nodes anew after every turn. */
+  /** Cached because the leader may recompute node statuses after every turn. */
   private final Map<NodeId, Remarked> remarked = new HashMap<>();
 
   private record Remarked(NetworkRemarks from, List<String> texts) {}
@@ -55,7 +55,7 @@ public final class NodeReports {
     unwritten.clear();
   }
 
-  /** The node has opened a session, perhaps with another version. */
+  /** Drops the node's report when it opens a session, since its version may have changed. */
   public void forget(NodeId node) {
     byNode.remove(node);
     bareBeats.remove(node);
@@ -107,7 +107,7 @@ public final class NodeReports {
     SortedSet<NodeId> due = draft.changedNodes();
     due.addAll(unwritten);
     if (!due.isEmpty()) {
-      due.addAll(refused.keySet()); // the holder may have gone
+      due.addAll(refused.keySet()); // the conflicting node may be gone
     }
     unwritten.clear();
     for (NodeId id : due) {
@@ -136,11 +136,11 @@ public final class NodeReports {
     draft.put(decided.node());
     for (Node other : decided.displaced()) {
       draft.put(other);
-      unwritten.add(other.id()); // its status is to say why
+      unwritten.add(other.id()); // so that its status shows the reason
     }
   }
 
-  /** Claims stay until the node reports new ones, and wait for the format that can store leases. */
+  /** Keeps the stored lease claims if none are reported, or the format cannot hold them yet. */
   private static NodeNetwork.Reported withLeases(
       Draft draft, DecisionContext context, Node node, NodeNetwork.Reported now) {
     return now.withLeases(
@@ -160,7 +160,7 @@ public final class NodeReports {
   }
 
   private static Node reporting(Node node, NodeNetwork.Reported now) {
-    // Its tasks run on while it cannot tell its address, and others must still find them.
+    // Keep the old address if none is reported: the node's tasks must stay reachable.
     NodeNetwork part =
         node.bookkeeping()
             .network()
@@ -183,7 +183,7 @@ public final class NodeReports {
     return Optional.ofNullable(byNode.get(node)).map(heard -> heard.said().applied());
   }
 
-  /** What the operator is to know of the node's networks. */
+  /** Returns the network warnings for the node's status. */
   public List<String> remarks(ClusterState state, Node node) {
     Optional<CheckedReport> report = checked(node.id());
     if (report.isEmpty()) {

@@ -35,24 +35,24 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The rows of nodes, networks and services. */
+/** Builds the network table's rows for nodes, networks and services. */
 final class ObjectRows {
 
   private static final int VXLAN_BYTES = 50;
   private static final int ENCRYPTED_BYTES = 110;
 
-  /** So much longer is the header of IPv6. */
+  /** The extra length of an IPv6 header over an IPv4 header. */
   private static final int IPV6_BYTES = 20;
 
   /** The kernel refuses less for IPv4. */
   private static final int LEAST_MTU = 68;
 
-  /** The least that IPv6 allows, and so the least that VPNs have. */
+  /** The minimum for IPv6, and therefore for common VPNs. */
   private static final int LEAST_WORKER_MTU = 1_280;
 
   private ObjectRows() {}
 
-  /** Empty for a node that has never carried networks. */
+  /** Returns no row for a node that has never supported overlay networks. */
   static Optional<NodeRow> node(ClusterState state, Node node, boolean answers) {
     return node.bookkeeping()
         .network()
@@ -97,7 +97,7 @@ final class ObjectRows {
         .orElse(CheckedReport.USUAL_MTU);
   }
 
-  /** The remark for a worker whose link is too small to lower the MTU of all other nodes. */
+  /** Returns a warning for a worker whose MTU is so small that the swarm does not adopt it. */
   static Optional<String> ignoredMtu(Node node) {
     return node.bookkeeping()
         .network()
@@ -110,7 +110,7 @@ final class ObjectRows {
                     .formatted(said.mtu(), LEAST_WORKER_MTU, Overlay.MTU, said.mtu()));
   }
 
-  /** Of a removed network, too, while a task has an address on it. */
+  /** A removed network keeps its row while a task has an address on it. */
   static Optional<NetworkRow> network(ClusterState state, NetworkId id, DataPath path) {
     return state
         .networks()
@@ -179,7 +179,7 @@ final class ObjectRows {
         network.spec().labelsOrEmpty());
   }
 
-  /** Empty unless it is attachable and has a local driver. */
+  /** Returns the network if it is attachable and has a local driver. */
   static Optional<Network> localNetwork(ClusterState state, NetworkId id) {
     return state
         .networks()
@@ -215,9 +215,9 @@ final class ObjectRows {
   }
 
   /**
-   * Whether a task's default route may lead past its node, as that of a macvlan network leads to
-   * the LAN's router. Its answers then find back only to an address on ingress. The previous spec
-   * counts while its tasks may still serve.
+   * Returns whether a task's default route may bypass its node, as with macvlan. Replies then
+   * return only if the client's address is replaced by an ingress address. The previous spec counts
+   * while its tasks may still serve.
    */
   private static boolean mayBypassItsNode(ClusterState state, Service service) {
     boolean updating = service.updateStatus().flatMap(UpdateStatus::completedAt).isEmpty();
@@ -238,8 +238,8 @@ final class ObjectRows {
   }
 
   /**
-   * Those of the ingress. The API takes numbers that are no ports; one would fail a node's whole
-   * ruleset.
+   * Returns the valid ingress ports. The API accepts out-of-range numbers, and one of them would
+   * break a node's whole ruleset.
    */
   static List<MeshPort> ports(List<PortConfig> all) {
     return all.stream()

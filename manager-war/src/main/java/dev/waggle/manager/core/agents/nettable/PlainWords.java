@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Agents write rows into commands and hosts files: only these forms get into a row. */
+/** Patterns for the values in table rows, which agents put into commands and hosts files. */
 final class PlainWords {
   static final Predicate<String> NAME = form("\\w[\\w.-]{0,252}");
   static final Predicate<String> NAMESERVER = form("[0-9a-fA-F:.]{2,45}");
@@ -13,7 +13,7 @@ final class PlainWords {
   static final Predicate<String> REQUEST = form("[0-9a-z]{1,32}");
   static final Predicate<String> TUNNEL_KEY = form("[A-Za-z0-9+/]{43}=");
 
-  /** Longer than any id of the swarm, so a guest's row never takes the place of another. */
+  /** Longer than any swarm id, so a standalone container's row cannot replace a task's. */
   static final Predicate<String> CONTAINER = form("[0-9a-f]{64}");
 
   private PlainWords() {}
@@ -22,7 +22,7 @@ final class PlainWords {
     return Pattern.compile(pattern).asMatchPredicate();
   }
 
-  /** Those that have the form, each once. */
+  /** Returns the distinct values that match. */
   static List<String> only(Predicate<String> form, List<String> words) {
     return words.stream().filter(form).distinct().toList();
   }

@@ -15,13 +15,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The rows of one kind in the whole swarm, by their networks, with what they were when last told.
- */
+/** The network table's rows of one kind, indexed by network, with their last sent values. */
 final class RowSet<T> {
   private final Function<T, List<NetworkId>> networksOf;
 
-  /** By the buckets of a {@link TableDigest}: a new session lacks few of them. */
+  /** Grouped by {@link TableDigest} bucket, since a new session needs only a few buckets. */
   private final Map<Integer, Map<String, T>> buckets = new HashMap<>();
 
   private final Map<NetworkId, Set<String>> byNetwork = new HashMap<>();
@@ -76,12 +74,12 @@ final class RowSet<T> {
     return !former.isEmpty();
   }
 
-  /** Every node has been told. */
+  /** Marks all changes as sent to every node. */
   void told() {
     former = new HashMap<>();
   }
 
-  /** The rows of a node with these networks but for those in some buckets, in the order of ids. */
+  /** Returns the rows for a node with these networks, by id, without the left-out buckets. */
   List<T> whole(Set<NetworkId> has, Set<Integer> leftOut) {
     return buckets.entrySet().stream()
         .filter(bucket -> !leftOut.contains(bucket.getKey()))
@@ -117,9 +115,9 @@ final class RowSet<T> {
   }
 
   /**
-   * The rows that a node must be told, in the order of their ids.
+   * Returns the new and changed rows for a node, sorted by id.
    *
-   * @param had the networks that it was last told
+   * @param had the networks in the last table sent to the node
    * @param removed gets the ids of the rows that it must drop
    */
   List<T> news(Set<NetworkId> had, Set<NetworkId> has, List<String> removed) {
@@ -138,7 +136,7 @@ final class RowSet<T> {
     return put;
   }
 
-  /** The row as a node with these networks has it before the news. */
+  /** Returns the row as it was last sent to a node with these networks. */
   Optional<T> lastTold(String id, Set<NetworkId> had) {
     return former.getOrDefault(id, get(id)).filter(row -> isOn(row, had));
   }

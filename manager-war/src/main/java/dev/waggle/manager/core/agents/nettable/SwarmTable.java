@@ -78,7 +78,7 @@ final class SwarmTable {
    */
   record Leaving(MemberRow row, long since) {}
 
-  /** Has its rows when {@link #build} says so. */
+  /** Creates an empty table. It is complete once {@link #build} returns true. */
   SwarmTable(ClusterState state) {
     state.nodes().forEach(this::touched);
     state.networks().forEach(this::touched);
@@ -86,10 +86,7 @@ final class SwarmTable {
     unread = state.tasks().iterator();
   }
 
-  /**
-   * Makes the rows of so many more tasks; returns whether that were the last. Nobody may be told
-   * anything before.
-   */
+  /** Adds the rows of more tasks. Returns true when the table is complete and may be sent. */
   boolean build(ClusterState state, Set<NodeId> nowSilent, int tasks) {
     for (int i = 0; i < tasks && unread.hasNext(); i++) {
       touched(unread.next());
@@ -101,7 +98,7 @@ final class SwarmTable {
     if (unread.hasNext()) {
       return false;
     }
-    unread = Collections.emptyIterator(); // lets go of the first state
+    unread = Collections.emptyIterator(); // releases the initial state
     return true;
   }
 
@@ -109,7 +106,7 @@ final class SwarmTable {
     event.before().ifPresent(this::touched);
     event.after().ifPresent(this::touched);
     if (!guestsDue && !Holding.isUntouched(event.before(), event.after())) {
-      // A guest may have waited for this address.
+      // A standalone container may have been waiting for this address.
       guestsDue =
           event.before().stream()
               .flatMap(former -> Holding.of(former).stream())
@@ -134,7 +131,7 @@ final class SwarmTable {
   }
 
   /**
-   * Brings the rows up to the state; returns whether a node may have to be told something.
+   * Updates the rows from the state. Returns whether there may be changes to send.
    *
    * @param nowSilent the nodes whose machines do not answer
    */
@@ -162,7 +159,7 @@ final class SwarmTable {
         id ->
             member(id.value(), state.tasks().get(id).flatMap(task -> MemberRows.of(state, task))));
     Stream.of(dueNodes, dueNetworks, dueServices).forEach(Set::clear);
-    dueTasks = new HashSet<>(); // a cleared one would cost its largest size at each step
+    dueTasks = new HashSet<>(); // clear() would keep the capacity, and slow every step
 
     return hasNodes || kinds.stream().anyMatch(RowSet::hasNews);
   }
@@ -266,7 +263,7 @@ final class SwarmTable {
     return all;
   }
 
-  /** By node and by their ids, the members that leave. */
+  /** Returns the stopping members, by node and member id. */
   SortedMap<NodeId, SortedMap<String, Leaving>> leaving() {
     return leaving;
   }
@@ -281,7 +278,7 @@ final class SwarmTable {
         localNetworks.whole(has, leftOut));
   }
 
-  /** Of the table of a node with these networks. */
+  /** Returns the digest of the table for a node with these networks. */
   TableDigest digest(Set<NetworkId> has) {
     long[] sums = new long[TableDigest.BUCKETS];
     kinds.forEach(kind -> kind.addHashes(has, sums));
@@ -298,7 +295,7 @@ final class SwarmTable {
         localNetworks.news(had, has, removed));
   }
 
-  /** For a message of this step, to nodes that were last told these networks. */
+  /** Returns the base for delta-encoding a message to nodes that last had these networks. */
   TableBase base(ManagerMessage.Networks message, Set<NetworkId> had) {
     Map<String, MemberRow> replaced = new HashMap<>();
     if (!message.whole()) {

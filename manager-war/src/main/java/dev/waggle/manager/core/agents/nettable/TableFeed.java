@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** What one stream has been told of the network table. */
+/** Tracks what one stream has been sent of the network table. */
 final class TableFeed {
   private final Optional<TableDigest> held;
 
-  /** The node's own leaving members of which it was told that they are drained. */
+  /** The node's own stopping members that were already sent as drained. */
   private final Set<String> drained = new HashSet<>();
 
   private Optional<Set<NetworkId>> networks = Optional.empty();
@@ -34,7 +34,7 @@ final class TableFeed {
   }
 
   /**
-   * The whole at first, then what has changed; empty if nothing has.
+   * Returns the whole table on the first call, and later its changes, if any.
    *
    * @param now the node's networks
    * @param leaving its own leaving members, by their ids
@@ -64,22 +64,22 @@ final class TableFeed {
     return shared.withMembers(own);
   }
 
-  /** Those that the node was last told. */
+  /** Returns the networks in the last table sent. */
   Set<NetworkId> networks() {
     return networks.orElse(Set.of());
   }
 
-  /** Whether the table of that index is one of this stream. */
+  /** Returns whether the table with that index was sent on this stream. */
   boolean hasSent(long applied) {
     return applied >= wholeIndex;
   }
 
-  /** Whether the node, with the table of that index in effect, lacks nothing. */
+  /** Returns whether a node that has applied that index is up to date. */
   boolean isNewest(long applied) {
     return applied >= sentIndex;
   }
 
-  /** Tells of the node's own leaving members that are drained now, each once. */
+  /** Returns a message with the node's stopping members that are newly drained, if any. */
   Optional<Networks> drained(
       Collection<Leaving> leaving, Predicate<Leaving> isDrained, Fence fence) {
     List<MemberRow> rows =

@@ -26,29 +26,28 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Tells the network table to each stream whose node reports on networks. Confined to the control
- * thread.
+ * Sends the network table to each node that reports on networks. Confined to the control thread.
  *
- * <p>The table advances in steps. In a large swarm a step is followed by a rest that grows with
+ * <p>The table advances in steps. In a large swarm a step is followed by a pause that grows with
  * what it has sent, and what changes meanwhile goes into one message. Nothing is sent or confirmed
  * between steps, because a message says that the node has all changes up to its index.
  */
 public final class TableFeeds {
   private static final int MESSAGES_PER_MILLI = 5;
 
-  /** Many rows mean that more follow, and each step costs every node a change of its kernel. */
+  /** After many rows, more are likely to follow, and each step updates every node's kernel. */
   private static final int ROWS_PER_MILLI = 100;
 
-  /** A drain takes two steps or three. */
+  /** Shorter pauses while connections drain, which takes two or three steps. */
   private static final int ROWS_PER_MILLI_IN_A_DRAIN = 500;
 
   /** A task starts only when its node has its row, and a drain waits five seconds at most. */
   private static final long LONGEST_REST_MILLIS = 2_000;
 
-  /** A new table is built so many tasks a step, so that writes and sessions get their turns. */
+  /** A new table is built in batches, so that writes and sessions are served in between. */
   private static final int TASKS_PER_STEP = 2_000;
 
-  /** Then the steps are larger: drains wait for the table. */
+  /** After this time the batches grow, because draining tasks wait for the table. */
   private static final long LONGEST_BUILD_MILLIS = 1_000;
 
   private static final SortedMap<String, Leaving> NONE_LEAVES = Collections.emptySortedMap();
@@ -59,7 +58,7 @@ public final class TableFeeds {
   private final Audience audience;
   private final SortedMap<NodeId, TableFeed> feeds = new TreeMap<>();
 
-  /** Streams that have been told nothing, with the digests of the tables that their nodes hold. */
+  /** The streams that have not been sent a table yet, with the digests of their nodes' tables. */
   private final SortedMap<NodeId, Optional<TableDigest>> unfed = new TreeMap<>();
 
   private Optional<SwarmTable> table = Optional.empty();
@@ -67,18 +66,18 @@ public final class TableFeeds {
   private long epoch;
   private long steppedMillis = Long.MIN_VALUE;
 
-  /** What the leader knows of the nodes beside the state. */
+  /** The leader's unreplicated knowledge of the nodes. */
   public interface Audience {
     boolean hasSession(NodeId node);
 
-    /** The nodes whose machines have left a probe unanswered; a set that never changes. */
+    /** Returns the nodes whose machines have missed a probe, as a set that is never modified. */
     Set<NodeId> silent();
 
     /** Whether the nodes have had the time to find this leader. */
     boolean isSettled(ClusterState state);
   }
 
-  /** A message, whom it is for, and what all of these know. */
+  /** A message, its recipients, and the base that they share for delta encoding. */
   public record Delivery(List<NodeId> nodes, Networks message, TableBase base) {
     /** How many rows it puts or removes. */
     public int rows() {
@@ -96,11 +95,7 @@ public final class TableFeeds {
     this.audience = audience;
   }
 
-  /**
-   * The node has a new stream, which has been told nothing.
-   *
-   * @param held the digest of the table that it has
-   */
+  /** Registers a node's new stream, with the digest of the table that the node has. */
   public void opened(NodeId node, Optional<TableDigest> held) {
     feeds.remove(node);
     unfed.put(node, held);
@@ -115,7 +110,7 @@ public final class TableFeeds {
     }
   }
 
-  /** Anything may differ in the next state: every stream gets the whole again. */
+  /** Called when the state was replaced. Every stream gets the whole table again. */
   public void restored() {
     impairments.releases().restored();
     beginAnew();
@@ -132,7 +127,7 @@ public final class TableFeeds {
     table.ifPresent(rows -> entry.events().forEach(event -> rows.applied(event, entry.state())));
   }
 
-  /** What is to be sent now, in this order. */
+  /** Returns the messages to send now, in order. */
   public List<Delivery> news(ClusterState state, Fence fence, long nowMillis) {
     if (!pace.allows(nowMillis)) {
       return List.of();
@@ -166,7 +161,7 @@ public final class TableFeeds {
   private List<Delivery> step(ClusterState state, Fence fence, long nowMillis) {
     if (epoch != fence.epoch()) {
       epoch = fence.epoch();
-      beginAnew(); // an agent may have refused the table of the swarm's earlier life
+      beginAnew(); // an agent may have refused the previous epoch's table
     }
     List<NodeId> fresh = unfed.keySet().stream().filter(node -> canBegin(state, node)).toList();
     if (feeds.isEmpty() && fresh.isEmpty()) {
@@ -257,7 +252,7 @@ public final class TableFeeds {
                         message -> news.add(new Delivery(List.of(node), message, TableBase.NONE))));
   }
 
-  /** A node's very first report is written before, so that it finds itself in its table. */
+  /** Waits until a node's first report is stored, so that its table includes the node itself. */
   private boolean canBegin(ClusterState state, NodeId id) {
     return reports.applied(id).isPresent()
         && state
@@ -270,7 +265,7 @@ public final class TableFeeds {
             .isPresent();
   }
 
-  /** The nodes that a leaving member waits for. One whose machine is silent has no session. */
+  /** Returns the connected nodes that balance traffic, which a draining task waits for. */
   private List<NodeId> balancers(ClusterState state) {
     return state.nodes().stream()
         .filter(
@@ -283,7 +278,7 @@ public final class TableFeeds {
 
   /**
    * For each network, the oldest table in effect on a node that balances on it. Empty while such a
-   * node has been told nothing: it may have any network.
+   * node has been sent no table: it may have any network.
    */
   private Optional<Map<NetworkId, Long>> droppedUpTo(ClusterState state) {
     Map<NetworkId, Long> oldest = new HashMap<>();

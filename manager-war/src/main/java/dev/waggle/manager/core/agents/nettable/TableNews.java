@@ -34,7 +34,7 @@ final class TableNews {
     this.unhurried = unhurried;
   }
 
-  /** For a node that was told the step before; empty if it has nothing to learn. */
+  /** Returns the changes for a node that has the previous step; empty if there are none. */
   Optional<Networks> change(Set<NetworkId> had, Set<NetworkId> has) {
     return changes.computeIfAbsent(
         new Change(had, has),
@@ -47,11 +47,7 @@ final class TableNews {
         });
   }
 
-  /**
-   * For a new stream.
-   *
-   * @param held the digest of the table that the node has
-   */
+  /** Returns a new stream's table, without the buckets that match the node's digest. */
   Networks whole(Set<NetworkId> has, Optional<TableDigest> held) {
     List<Integer> kept =
         held.map(theirs -> digests.computeIfAbsent(has, table::digest).sameBuckets(theirs))

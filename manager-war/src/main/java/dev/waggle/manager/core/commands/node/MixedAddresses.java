@@ -80,7 +80,7 @@ public final class MixedAddresses {
         .map(NodeNetwork.Reported::address);
   }
 
-  /** A backup may be restored on machines of the other family. */
+  /** Skips former members: a backup may have been restored on machines of the other family. */
   private static Stream<Node> members(ClusterState state) {
     return state.nodes().stream().filter(node -> NodeStanding.isMember(state, node));
   }

@@ -26,19 +26,19 @@ import dev.waggle.model.validation.SpecValidator;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What clients do to nodes. */
+/** The API commands that update and remove nodes. */
 public final class NodeCommands {
   private NodeCommands() {}
 
   /**
-   * Changes availability, labels and the wanted role. A manager that becomes a worker loses its
-   * claim on a seat with the same entry; one that becomes a manager is promoted when it is ready.
+   * Changes availability, labels and the wanted role. A demoted manager loses its raft id in the
+   * same entry. A worker is promoted once it is Ready.
    *
    * @param reference id, hostname or beginning of the id
    * @param version that the client read
    * @param sent the whole new spec
-   * @param log asked on the control thread: who votes, so that no demotion loses the majority
-   * @throws RejectedException when role or availability is no word that is known
+   * @param log supplies the voters on the control thread, so that no demotion costs the quorum
+   * @throws RejectedException if the role or the availability is unknown
    */
   public static Command<NodeId> update(
       String reference, long version, NodeSpec sent, Supplier<LogMembers> log) {
@@ -115,8 +115,8 @@ public final class NodeCommands {
   }
 
   /**
-   * A raft id never returns: a manager that is wanted again while it is being demoted becomes a
-   * worker first, and is promoted in that very entry.
+   * A raft id is never reused. So a manager that is promoted during its demotion first becomes a
+   * worker, and is promoted again in the same entry.
    */
   private static Node.Bookkeeping inRole(Node node, Role wanted, boolean demotes) {
     Node.Bookkeeping kept = node.bookkeeping();
@@ -130,10 +130,9 @@ public final class NodeCommands {
   }
 
   /**
-   * Removes a node that is not a manager. Its certificate stays refused; what ran on it is
-   * orphaned.
+   * Removes a node that is not a manager. Its certificate stays refused; its tasks are orphaned.
    *
-   * @param force also one that is ready
+   * @param force whether to remove a node that is Ready or has pinned volumes
    */
   public static Command<NodeId> remove(String reference, boolean force) {
     return Command.of(

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 
 /** Takes a node out of the cluster, in one transaction with all that follows from it. */
 final class NodeRemoval {
-  // A certificate is remembered for a while after it has run out, as the reference system does.
+  // As in Docker, a removed node stays blocked for this long after its certificate expires.
   private static final Duration REMEMBERED = Duration.ofDays(7);
 
   private static final String DELETED = "Task belonged to a node that has been deleted";
@@ -63,7 +63,7 @@ final class NodeRemoval {
     return force ? Optional.empty() : pinned(node);
   }
 
-  /** A machine that has joined anew, or an old manager after a restore, still has its data. */
+  /** Protects pinned volumes: the machine may have rejoined under a new id, with its data. */
   private static Optional<Rejection> pinned(Node node) {
     return Optional.of(Labels.pins(node.spec()))
         .filter(volumes -> !volumes.isEmpty())

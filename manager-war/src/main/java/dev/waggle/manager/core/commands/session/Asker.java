@@ -4,9 +4,9 @@ import dev.waggle.model.id.ConsoleSessionId;
 import java.util.Optional;
 
 /**
- * Who asks for a change of the sessions.
+ * The caller of a request that changes console sessions.
  *
- * @param actor as the history names callers
- * @param session by which a person asks; empty for the API socket
+ * @param actor the caller's name in the history
+ * @param session the caller's console session; empty for the API socket
  */
 public record Asker(String actor, Optional<ConsoleSessionId> session) {}

@@ -5,15 +5,11 @@ import dev.waggle.model.api.LinkRequest;
 import java.util.List;
 
 /**
- * What this manager does for the caller of one request about links and sessions. Every call may
+ * Manages the console's login links and sessions on behalf of one request's caller. Every call may
  * block, and throws {@code RejectedException} to refuse.
  */
 public interface ConsoleLogins {
-  /**
-   * A session that was just opened.
-   *
-   * @param setCookie the value of the header of that name
-   */
+  /** A session that was just opened, with the value for the {@code Set-Cookie} header. */
   record Opened(SessionSummary session, String setCookie) {
     @Override
     public String toString() {
@@ -33,9 +29,9 @@ public interface ConsoleLogins {
   List<SessionSummary> list();
 
   /**
-   * Ends a link or a session. The id may also be that of a maker which is gone.
+   * Ends a link or a session. The id may also be that of an ended session that created others.
    *
-   * @param keepMade whether the links and sessions that it made stay
+   * @param keepMade whether to keep the links and sessions that it created
    */
   void end(String id, boolean keepMade);
 

@@ -11,13 +11,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** For whom a link is, and what its session may do for how long. */
+/** The user name, role and session lifetime that a login link grants. */
 public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
   private static final Duration USUAL = Duration.ofHours(24);
   private static final Duration LONGEST = Duration.ofDays(30);
   private static final Duration LONGEST_LOCAL = Duration.ofHours(1);
 
-  /** The terms that the request asks for, with the defaults; or what is wrong with it. */
+  /** Validates the request and applies the defaults. */
   public static Verdict<LinkTerms> of(LinkRequest request) {
     String name = request.name().orElse("admin");
     Optional<ConsoleRole> role =
@@ -44,7 +44,7 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
     return Verdict.refused(Rejection.badParameter(message));
   }
 
-  /** What one manager grants without the leader. */
+  /** Returns the reduced terms that a manager grants without a leader: view-only and short. */
   public LinkTerms local() {
     return new LinkTerms(name, ConsoleRole.VIEWER, lifetime).atMost(LONGEST_LOCAL);
   }
@@ -53,7 +53,7 @@ public record LinkTerms(String name, ConsoleRole role, Duration lifetime) {
     return lifetime.compareTo(longest) <= 0 ? this : new LinkTerms(name, role, longest);
   }
 
-  /** The link, not opened yet. */
+  /** Creates an unopened link with these terms. */
   public ConsoleSession link(
       ConsoleSessionId id, String codeHash, String by, Instant now, long clusterMillis) {
     return new ConsoleSession(

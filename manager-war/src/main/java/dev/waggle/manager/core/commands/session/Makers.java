@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Which session made which link. A session names all its makers, so the chain holds also when those
- * in its middle have expired or signed out.
+ * Tracks which console session created which login link. A session stores its whole chain of
+ * creators ("makers"), so the chain survives when sessions in the middle end.
  */
 public final class Makers {
-  /** Makers that one session may have. */
+  /** The maximum length of a chain of makers. */
   static final int MOST = 16;
 
-  /** What the history's column holds. */
+  /** The width of the history's actor column. */
   private static final int LONGEST_ACTOR = 200;
 
   private static final Pattern PERSON =
@@ -26,28 +26,28 @@ public final class Makers {
 
   private Makers() {}
 
-  /** The link with the makers that it has if this session makes it. */
+  /** Returns the link with the maker's chain, extended by the maker itself. */
   static ConsoleSession through(ConsoleSession maker, ConsoleSession link) {
     return link.withMakers(
             Optional.of(Stream.concat(of(maker).stream(), Stream.of(maker.id())).toList()))
         .withMakersLost(isUntraced(maker) ? Optional.of(true) : Optional.empty());
   }
 
-  /** The stored makers of a session, the first one first. */
+  /** Returns the session's stored makers, oldest first. */
   public static List<ConsoleSessionId> of(ConsoleSession session) {
     return session.makers().orElse(List.of());
   }
 
   /**
-   * The links and sessions that end with a session. One whose makers are not all known ends with
-   * each administrator's session that may have made it.
+   * The links and sessions that end with a session. A session whose makers are not all known ends
+   * with each administrator's session that may have made it.
    *
    * @param maker the session with that id, unless it is gone
    */
   public static List<ConsoleSession> madeBy(
       ConsoleSessionId id, Optional<ConsoleSession> maker, Stream<ConsoleSession> all) {
     List<ConsoleSession> others = all.filter(one -> !one.id().equals(id)).toList();
-    // All that is known of a session that is gone: whoever made a link was an administrator.
+    // If the ended session made any link, it must have been an administrator's.
     boolean madeAny = others.stream().anyMatch(one -> of(one).contains(id));
     return others.stream()
         .filter(
@@ -63,18 +63,18 @@ public final class Makers {
         && maker.createdMillis() <= one.createdMillis();
   }
 
-  /** Whether a person whose session it does not name had a part in making it. */
+  /** Returns whether the chain of makers is incomplete, as with sessions of older versions. */
   public static boolean isUntraced(ConsoleSession session) {
     return session.makersLost().orElse(false)
         || session.makers().isEmpty() && !session.createdBy().startsWith("uid ");
   }
 
   /**
-   * The person as the history names them: {@code bob (by anna) @ host1}, and further down {@code
+   * Formats a console user for the history: {@code bob (by anna) @ host1}, and further down {@code
    * carl (by anna via bob) @ host1}. The first maker always stays, because only the API socket
    * chose that name.
    *
-   * @param actor as the gate names the session's person
+   * @param actor the user's name and host, from the gate
    */
   static String named(String actor, ConsoleSession session) {
     Matcher maker = PERSON.matcher(session.createdBy());

@@ -18,7 +18,7 @@ public sealed interface SessionChange {
   /**
    * The opening of a link.
    *
-   * @param actor the person, at the manager that serves them
+   * @param actor the user's name and the serving manager, for the history
    */
   record Open(ConsoleSessionId id, String proofHash, String actor) implements SessionChange {}
 
@@ -26,11 +26,11 @@ public sealed interface SessionChange {
    * The end of sessions and links.
    *
    * @param id empty for all
-   * @param keepMade whether the links and sessions that it made stay; an older manager does not say
+   * @param keepMade whether to keep the links and sessions that it created; older managers omit it
    */
   record End(Optional<ConsoleSessionId> id, Asker asker, Optional<Boolean> keepMade)
       implements SessionChange {
-    /** One that keeps what the session made only if the session signs out. */
+    /** Uses the default: derived sessions are kept only if a session ends itself. */
     public End(Optional<ConsoleSessionId> id, Asker asker) {
       this(id, asker, Optional.empty());
     }

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The leader's decisions on links and sessions. Each is one entry of the log. */
+/** Commands on the console's login links and sessions. Each is one log entry. */
 public final class SessionCommands {
-  /** Links and sessions that a swarm holds at once. */
+  /** The maximum number of links and sessions in a swarm. */
   public static final int MOST = 200;
 
   public static final Rejection NO_SESSION =
@@ -43,7 +43,7 @@ public final class SessionCommands {
 
   private SessionCommands() {}
 
-  /** The command, with its effects noted as those of whoever asked for the change. */
+  /** Returns the command for the change, attributed to its caller. */
   public static Command<Boolean> of(SessionChange change) {
     if (change instanceof SessionChange.Link link) {
       return by(
@@ -66,10 +66,10 @@ public final class SessionCommands {
   }
 
   /**
-   * A person's command, noted with the session's makers. It is refused if the session has ended
-   * while the request waited.
+   * Attributes a command to a console user and the session's makers. It is refused if the session
+   * has ended while the request waited.
    *
-   * @param actor as the gate names the person
+   * @param actor the user's name and host, from the gate
    */
   public static <R> Command<R> inSession(ConsoleSessionId id, String actor, Command<R> command) {
     return new Command<>() {

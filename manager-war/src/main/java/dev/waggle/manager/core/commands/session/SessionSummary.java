@@ -18,10 +18,10 @@ import java.util.Optional;
  *
  * @param expiresAt of the session or, until it is opened, of the link
  * @param local whether only this manager knows it, and only until it stops
- * @param makers the session that made it, last, and those that made that one; they may be gone
+ * @param makers the chain of sessions that created it, oldest first; they may have ended
  * @param made the links and sessions that end with it
  * @param hostname of the manager that answers
- * @param key the half of the session that is not its cookie; told once, when the link is opened
+ * @param key the secret that accompanies the cookie; returned only when the link is opened
  */
 @RecordBuilder
 public record SessionSummary(
@@ -44,7 +44,7 @@ public record SessionSummary(
     made = List.copyOf(made);
   }
 
-  /** With the host's name where the link's creator is {@code uid 0 @ NODE}. */
+  /** Summarizes a session. In a creator like {@code uid 0 @ NODE}, shows the host name. */
   public static SessionSummary of(ConsoleSession session, ClusterState state, String hostname) {
     String by = Words.actor(session.createdBy());
     int place = by.lastIndexOf(' ') + 1;

@@ -6,9 +6,9 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.object.ConsoleSession;
 import java.util.stream.LongStream;
 
-/** The removal of links and sessions whose deadline has passed. */
+/** Removes expired login links and console sessions. */
 public final class SessionExpiry implements Decider {
-  /** When a decision about it differs without any event. */
+  /** Returns the session's deadline, at which this decider must run. */
   public static LongStream instants(ConsoleSession session) {
     return LongStream.of(session.expiresMillis());
   }

@@ -14,14 +14,14 @@ import dev.waggle.model.object.Cluster;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** The notes of backups and restores in the cluster object, from which the history has its rows. */
+/** Commands that record backups and restores in the cluster object, where the history sees them. */
 public final class BackupCommands {
   private static final int SHORTEST = 8;
   private static final int LONGEST = 1024;
 
   private BackupCommands() {}
 
-  /** Notes a backup, if there is a secret to encrypt it with. */
+  /** Records a backup. Refused if there is no secret to encrypt it with. */
   public static Command<ClusterId> taken(BackupRequest request) {
     return Command.of(
         ClusterId::new,
@@ -39,7 +39,7 @@ public final class BackupCommands {
                                             : Optional.empty()))));
   }
 
-  /** Lets the last backup count; may be repeated. */
+  /** Confirms that the last backup was written completely. Idempotent. */
   public static Command<ClusterId> written() {
     return Command.of(
         ClusterId::new,
@@ -85,7 +85,7 @@ public final class BackupCommands {
     return Verdict.refused(Rejection.badParameter(why));
   }
 
-  /** Notes that the restored manager leads; may be repeated. */
+  /** Records the time at which the restored manager began to lead. Idempotent. */
   public static Command<ClusterId> restored() {
     return (draft, context) -> {
       change(

@@ -10,11 +10,11 @@ import dev.waggle.protocol.Followed;
 import java.util.function.Consumer;
 
 /**
- * The port to this node's part in backups. Calls block; refusals are {@link
+ * Takes and restores backups on this node. Calls block; refusals are {@link
  * dev.waggle.manager.core.state.decision.RejectedException}.
  */
 public interface BackupService {
-  /** A backup that is not written yet: its state never changes. */
+  /** An immutable backup that is ready to be written. */
   interface Taken {
     /** Hands the file's bytes over, piece by piece. */
     void writeTo(Consumer<byte[]> file);
@@ -29,17 +29,17 @@ public interface BackupService {
   /**
    * Makes this node the only manager of the received backup's swarm.
    *
-   * @param proposals the request's, which tell the history who asks
+   * @param proposals attributes the restore to the caller in the history
    */
   RestoreReport restore(RestoreRequest request, Proposals proposals);
 
-  /** The same, but as a {@link Rehearsal}. */
+  /** Restores the received backup as a {@link Rehearsal}. */
   RestoreReport rehearse(RestoreRequest request, Proposals proposals);
 
-  /** Whose commands this node takes. */
+  /** Returns the epoch and the managers that this node follows. */
   Followed followed();
 
-  /** Lets this node's agent try a restored manager, unless its own swarm lives. */
+  /** Lets this node's agent connect to a restored manager, unless its own swarm still runs. */
   void follow(Followed.Call call);
 
   /** Makes this node follow the manager that the operator names. */

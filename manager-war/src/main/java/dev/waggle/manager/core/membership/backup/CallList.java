@@ -16,34 +16,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Whom the leader of a restored swarm calls, and in which order. A round of calls has a time limit
- * and may not reach all, so those that have not accepted come first, and among them those that have
- * waited longest. Not thread-safe.
+ * Orders the nodes that the leader of a restored swarm calls to rejoin. A round of calls has a time
+ * limit and may not reach all nodes. So nodes that have not accepted come first, the least recently
+ * called at the front. Not thread-safe.
  */
 public final class CallList {
-  /** After that a node needs {@code waggle rejoin}: a forgotten restore must not lie in wait. */
+  /** Later a node needs {@code waggle rejoin}, so a forgotten restore cannot take it over. */
   private static final Duration CALLS_END = Duration.ofDays(7);
 
   private final Map<NodeId, Long> turns = new HashMap<>();
   private final Map<NodeId, Reply> replies = new HashMap<>();
   private long turn;
 
-  /** How a node takes a call. */
   public enum Outcome {
     ACCEPTED,
-    /** It may accept a later call. */
+    /** The node may accept a later call. */
     DEFERRED,
     REFUSED
   }
 
-  /**
-   * A node's answer to a call.
-   *
-   * @param why its words; empty if it has accepted
-   */
+  /** A node's answer to a call. The reason is empty if the node has accepted. */
   public record Reply(Outcome outcome, String why) {}
 
-  /** The nodes that have not rejoined, as long as the swarm calls them. */
+  /** Returns the nodes that have not rejoined, or none once the calls have ended. */
   public static List<Node> absent(ClusterState state, Instant now) {
     boolean calls =
         restoration(state)
@@ -61,7 +56,7 @@ public final class CallList {
     return state.cluster().flatMap(cluster -> cluster.bookkeeping().restoration());
   }
 
-  /** Why the swarm calls nobody, as long as it misses a node; empty if it has seen no rival. */
+  /** Warns if nodes are missing and calls have stopped because the original swarm still ran. */
   public static Optional<String> rivalWarning(ClusterState state) {
     return restoration(state)
         .flatMap(Cluster.Restoration::rival)
@@ -75,7 +70,7 @@ public final class CallList {
                     + "\" on each node that has followed this one. To keep this one, stop the original's managers, and run \"waggle rejoin\" on each missing node; upgrade a node of 0.2 or older first. Or restore again.");
   }
 
-  /** The next round. A node that has refused is left out: an older one would forget that it has. */
+  /** Orders the next round. Skips nodes that refused, since older versions forget a refusal. */
   public List<Node> order(List<Node> absent) {
     return absent.stream()
         .filter(node -> !has(node, Outcome.REFUSED))
@@ -90,7 +85,7 @@ public final class CallList {
     return last != null && last.outcome() == outcome;
   }
 
-  /** A call begins; it may never be answered. */
+  /** Records the start of a call, which may never be answered. */
   public void calling(NodeId node) {
     turns.put(node, ++turn);
   }
@@ -99,7 +94,7 @@ public final class CallList {
     replies.put(node, reply);
   }
 
-  /** The words of the first of these that has answered and not accepted. */
+  /** Returns a warning with the reason of the first node that deferred or refused. */
   public Optional<String> warning(List<Node> absent) {
     for (Node node : absent) {
       Reply last = replies.get(node.id());

@@ -5,23 +5,23 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Whether a node's swarm still had a leader after a restore. The node compares two ages, so its
- * clock need not agree with the caller's. But a machine may boot with the time at which it was
- * switched off, and then the leader seems more recent than it is.
+ * Whether a node's swarm still had a leader after a restore. The node compares the ages of the
+ * restore and of its last leader contact, so clocks need not agree. But a machine may boot with the
+ * time at which it was switched off, and then the leader seems more recent than it is.
  */
 public enum Outlived {
   NO,
-  /** The node's clock says so, but may have been set back, and the caller's says no. */
+  /** Yes by the node's clock, which may have been set back, but no by the caller's. */
   UNSURE,
   YES;
 
-  /** For small steps of either machine's clock. */
+  /** Tolerates small adjustments of either machine's clock. */
   private static final Duration LEEWAY = Duration.ofSeconds(10);
 
   /**
-   * Judges a call.
+   * Evaluates a restored manager's call.
    *
-   * @param led when the node last heard its leader, by its own clock
+   * @param led when the node last had contact with its leader, by its own clock
    * @param rebooted whether its machine may have booted since
    */
   public static Outlived of(Followed.Call call, Instant led, boolean rebooted, Instant now) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How the real swarm warns of a restore that has called its nodes. */
+/** The original swarm's warnings about a restored copy that tried to take over its nodes. */
 public final class RefusedCalls {
   private static final Pattern REMARK =
       Pattern.compile(

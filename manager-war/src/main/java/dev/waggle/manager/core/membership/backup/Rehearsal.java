@@ -25,7 +25,7 @@ public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
   public static final String NOT_CALLED =
       "this swarm is a rehearsal of a restore: no node takes part";
 
-  /** The backup, as if it were of this other swarm. */
+  /** Returns the backup with the rehearsal's cluster id and CA, and with all nodes Down. */
   public RestoredState detach(RestoredState restored, DecisionContext context) {
     Draft draft = new Draft(restored.backup());
     Cluster real = restored.backup().cluster().orElseThrow();
@@ -64,7 +64,7 @@ public record Rehearsal(ClusterId id, NewCluster.Authority authority) {
         node.bookkeeping().withClusterAddr(Optional.empty()).withProbe(Optional.empty()));
   }
 
-  /** Marks the state that was restored from {@link #detach}. Its manager has no agent either. */
+  /** Marks a restored state as a rehearsal, and drains its manager, which runs no agent. */
   public static ClusterState mark(ClusterState restored, NodeId self, DecisionContext context) {
     Draft draft = new Draft(restored);
     Node node = restored.nodes().get(self).orElseThrow();

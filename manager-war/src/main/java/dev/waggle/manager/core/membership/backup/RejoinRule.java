@@ -17,10 +17,10 @@ import java.util.function.LongPredicate;
  *   <li>one of its managers is locked, or waits for a quorum: it waits for the next call
  * </ul>
  *
- * The operator can overrule all but a leader.
+ * The operator can override these rules, unless the swarm has a leader now.
  *
- * <p>A call takes two steps: {@link #screen}, and after the node has asked its managers, {@link
- * #decide}. Each step needs a new instance, since the files may change in between.
+ * <p>A restored manager's call takes two steps: {@link #screen}, and after the node has asked its
+ * managers, {@link #decide}. Each step needs a new instance, since the files may change in between.
  *
  * @param held the epoch that the agent follows; 0 before its first session
  * @param called the accepted call, while it {@linkplain RestoredManager#isPending is pending}
@@ -51,19 +51,19 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
     }
   }
 
-  /** The next restore takes a higher number, so no refusal applies to it. */
+  /** Returns the highest known epoch. The next restore exceeds it, so no refusal applies. */
   public long highestEpoch() {
     return refused.epochs().stream()
         .reduce(called.map(RestoredManager::epoch).orElse(held), Math::max);
   }
 
-  /** The epochs below that one which the node would obey. */
+  /** Matches the epochs below {@code limit} that this node would follow. */
   public LongPredicate countsBelow(long limit) {
     return epoch -> epoch >= held && epoch < limit && refused.of(epoch).isEmpty();
   }
 
   /**
-   * Empty if the node must ask its managers.
+   * Decides from the local files alone; empty if the node must query its managers first.
    *
    * @param outlived {@code NO} if the operator asks
    */
@@ -100,7 +100,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
   }
 
   /**
-   * The node's managers have answered, or timed out.
+   * Decides after the node's managers have answered or timed out.
    *
    * @param outlived as it was given to {@link #screen}
    */
@@ -121,7 +121,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
   /** Rejects unless the node's own swarm is lost. It is repeated while a call is pending. */
   public Decision check(RestoredManager restored, Sighting own, Instant now) {
     if (restored.epoch() <= held) {
-      return Decision.NOTHING; // the agent has followed it while the managers were asked
+      return Decision.NOTHING; // the agent switched while the managers were queried
     }
     if (own.led().isPresent()) {
       return refuse(restored.epoch(), restored.manager().addr(), Optional.empty(), now)
@@ -140,7 +140,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
     return Decision.NOTHING;
   }
 
-  /** The node follows that epoch only after {@code waggle rejoin}. */
+  /** Records a refusal. The node then follows that epoch only after {@code waggle rejoin}. */
   public Decision refuse(long epoch, String addr, Optional<WayBack> back, Instant now) {
     Optional<RefusedRestores> next =
         back.isPresent() || refused.of(epoch).isEmpty()
@@ -149,7 +149,7 @@ public record RejoinRule(long held, Optional<RestoredManager> called, RefusedRes
     return new Decision(!hasLaterCall(epoch), next, Optional.empty(), Optional.empty());
   }
 
-  /** Lets the agent try that manager. Of two that call, all nodes choose the same. */
+  /** Lets the agent try that manager. If two restores call, all nodes choose the later one. */
   private Decision accept(RestoredManager restored) {
     Optional<Refusal> earlier = refused.of(restored.epoch());
     if (!restored.asked()) {

@@ -16,17 +16,17 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * The pause of all deciders of tasks after a restore. The nodes use addresses, subnets and ports
- * that were given out after the backup, and the allocator would give out exactly those again.
+ * Pauses all task deciders after a restore. The nodes use addresses, subnets and ports that were
+ * given out after the backup, and the allocator would give out exactly those again.
  *
- * <p>It ends when each node is Down or removed, or has rejoined, applied its network table, and
- * stopped the containers that the backup does not know. In a {@link Rehearsal} it never ends.
+ * <p>The pause ends when each node is Down or removed, or has rejoined, applied its network table,
+ * and stopped the containers that the backup does not know. In a {@link Rehearsal} it never ends.
  */
 public final class RestoreHold implements Decider {
-  /** So long nodes that have rejoined may take: one with a fault must not hold the swarm. */
+  /** The time limit for rejoined nodes to clean up, so a faulty node cannot block the swarm. */
   private static final long CLEANUP_MILLIS = 60_000;
 
-  /** A new session counts as ready until a heartbeat says that the node stops containers. */
+  /** The minimum wait: a new session looks ready until a heartbeat reports the clean-up. */
   private static final long REPORT_MILLIS = 3_000;
 
   private static final int MOST_NAMES = 5;
@@ -38,7 +38,7 @@ public final class RestoreHold implements Decider {
   private long dueMillis = Long.MAX_VALUE;
 
   /**
-   * @param held in their order
+   * @param held the deciders to pause, in the order in which they run
    */
   public RestoreHold(List<Decider> held, Predicate<NodeId> takesTasks) {
     this.held = List.copyOf(held);

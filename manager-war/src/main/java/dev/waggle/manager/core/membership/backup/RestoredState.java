@@ -34,8 +34,8 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
   private static final Duration MOST_AHEAD = Duration.ofDays(3_650);
 
   /**
-   * The manager whose place a machine with this address takes. A new node could not: the old one
-   * would keep the data path address, and the containers that may still run there.
+   * Finds the backup's manager at this address, whose identity the restoring machine reuses. If it
+   * became a new node, the old one would keep the data path address and any running containers.
    *
    * @param addr host and port
    */
@@ -48,11 +48,11 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
   }
 
   /**
-   * The new epoch's number. Agents know epochs only by their numbers, and counting on from the
-   * backup would give two restores of one file the same. So it is at least the time in seconds.
+   * Returns the new epoch's number, which is at least the Unix time. Agents compare only numbers,
+   * and incrementing the backup's would give two restores of one file the same epoch.
    *
-   * @param heard what nodes have reported. One far ahead of the time is ignored: a single worker
-   *     could otherwise use up all numbers
+   * @param heard the epochs that nodes reported. Values far ahead of the time are ignored, or a
+   *     single worker could use up all numbers
    */
   public long epoch(List<Long> heard, Instant now) {
     long written = backup.cluster().orElseThrow().bookkeeping().epoch();
@@ -62,7 +62,7 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
   }
 
   /**
-   * The state with one manager.
+   * Returns the restored state, with {@code self} as its only manager.
    *
    * @param self a new node, or that of {@link #managerAt}
    * @param alive nodes that have answered; they are awaited even if the backup has them as Down
@@ -86,7 +86,7 @@ public record RestoredState(ClusterState backup, Instant takenAt) {
         .filter(node -> node.status().state() != NodeState.DOWN || alive.contains(node.id()))
         .toList()
         .forEach(node -> draft.put(awaited(node, context)));
-    // They may have been revoked since, and a new link is one command.
+    // Drop console sessions: they may have been revoked since, and logging in again is easy.
     backup.snapshot().objects().stream()
         .filter(ConsoleSession.class::isInstance)
         .forEach(draft::remove);

@@ -7,22 +7,22 @@ import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
- * What the managers that a node knows say of its swarm.
+ * The signs that a node's original swarm still runs, as reported by its managers.
  *
- * @param led the address of one that has a leader
- * @param alive why they may have one again soon: a manager is locked, or waits for a quorum
+ * @param led the address of a manager that has a leader
+ * @param alive why there may be a leader again soon: a manager is locked, or waits for a quorum
  */
 public record Sighting(Optional<String> led, Optional<String> alive) {
   public static final Sighting NOBODY = new Sighting(Optional.empty(), Optional.empty());
 
-  /** Of all that have answered. */
+  /** Merges the reports of several managers. */
   public static Sighting ofAll(List<Sighting> all) {
     return new Sighting(
         all.stream().flatMap(one -> one.led.stream()).findFirst(),
         all.stream().flatMap(one -> one.alive.stream()).findFirst());
   }
 
-  /** Of a manager that answers; {@code counts} is {@link RejoinRule#countsBelow}. */
+  /** Evaluates a manager's answer; {@code counts} is {@link RejoinRule#countsBelow}. */
   public static Sighting answered(String addr, ManagerLife answer, LongPredicate counts) {
     Optional<ManagerLife> life = Optional.of(answer).filter(said -> counts.test(said.count()));
     return new Sighting(
@@ -31,7 +31,7 @@ public record Sighting(Optional<String> led, Optional<String> alive) {
             .map(any -> "its manager " + addr + " is online, and waits for a quorum"));
   }
 
-  /** Of a manager that is locked, and may not tell its epoch. */
+  /** Evaluates a locked manager. Without an epoch, it counts as part of the node's swarm. */
   public static Sighting locked(String addr, Optional<Epoch> epoch, LongPredicate counts) {
     boolean own = epoch.map(said -> counts.test(said.count())).orElse(true);
     return new Sighting(

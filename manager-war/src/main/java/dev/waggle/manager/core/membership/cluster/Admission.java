@@ -12,47 +12,45 @@ import dev.waggle.protocol.RootAnswer;
 import java.util.Optional;
 
 /**
- * Port: who may become a node, and which manager takes part in the log. Calls block; refusals are
- * {@link dev.waggle.manager.core.state.decision.RejectedException}. But for {@link #root} and
- * {@link #life} they are for the leader.
+ * Admits nodes to the swarm and managers to Raft. Calls block; refusals are {@link
+ * dev.waggle.manager.core.state.decision.RejectedException}. All methods except {@link #root} and
+ * {@link #life} must run on the leader.
  */
 public interface Admission {
-  /** What the swarm trusts; public, and the same on every member. */
+  /** Returns the swarm's root CA certificate, which is public and the same on every member. */
   RootAnswer root();
 
   /**
    * Admits a machine whose token is valid.
    *
-   * @param peer the address that it comes from, used where it named none
+   * @param peer the connection's source address, used if the request names no host
    */
   JoinGrant join(JoinRequest request, String peer);
 
-  /** The next certificate of a node that showed its present one. */
+  /** Issues the next certificate to a node that authenticated with its current one. */
   RenewGrant renew(NodeId node, RenewRequest request);
 
-  /** Makes a manager that holds the log a voter; done when it returns, and again without effect. */
+  /** Makes a manager that has copied the log a voter, and waits for that. Idempotent. */
   void takeSeat(NodeId manager);
 
   /**
-   * A new place in the log for a manager that lost its own, under a raft id that never was; the
-   * former one votes no more. Asked again it hands out another.
+   * Gives a new raft id to a manager that lost its log, and removes its old id from the voters.
+   * Each call returns a different id.
    *
-   * @return the raft id and the voters, without it
+   * @return the new raft id and the current voters, which do not include it yet
    */
   RaftSeat readmit(NodeId manager);
 
-  /**
-   * A manager is reached elsewhere from now on; refused if nobody answers there as that manager.
-   */
+  /** Records a manager's new addresses. Refused if the manager is not reachable there. */
   void moved(NodeId manager, AddressChange change);
 
   /**
-   * The epoch that this manager is in; asked of each manager, not of the leader.
+   * Returns this manager's own epoch and log position. Not forwarded to the leader.
    *
-   * @param asking the node that wants to know; empty if it is a person
+   * @param asking the calling node; empty if the caller is a user
    */
   ManagerLife life(Optional<NodeId> asking);
 
-  /** Takes a manager that leaves out of the voters; refused when the rest had no majority. */
+  /** Removes a leaving manager from the voters. Refused if the rest would have no quorum. */
   void leaveSeat(NodeId manager);
 }

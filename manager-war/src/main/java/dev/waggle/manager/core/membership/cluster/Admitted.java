@@ -3,9 +3,5 @@ package dev.waggle.manager.core.membership.cluster;
 import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 
-/**
- * A node that was admitted.
- *
- * @param raftId under which it takes part in the log; empty for workers
- */
+/** A node that was admitted. Only a manager has a raft id. */
 public record Admitted(NodeId nodeId, Optional<String> raftId) {}

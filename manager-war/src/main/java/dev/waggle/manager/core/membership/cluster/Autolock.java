@@ -20,29 +20,29 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The swarm's side of autolock: whether there is an unlock key, and which. A manager of an older
- * version would keep that key, and all else, open on its disk: so the two never meet.
+ * Manages the unlock key in the cluster state. A manager of an older version would store that key
+ * and the state unencrypted, so autolock and such managers exclude each other.
  */
 public final class Autolock {
 
-  /** Of the keys that nobody is known to have fetched; a disk opens with each of them. */
+  /** Limits the earlier keys that still unlock a manager until the newest one is fetched. */
   private static final int MOST_HELD_KEYS = 8;
 
   private Autolock() {}
 
-  /** For a new swarm, whose only disk is sealed with that key already. */
+  /** Enables autolock in a new swarm, whose manager's disk is already sealed with the key. */
   public static Command<ClusterId> begin(String key) {
     return changing(cluster -> with(cluster, Optional.of(key), List.of(key)));
   }
 
-  /** For a swarm whose only manager is the one that asks. A key that is there stays. */
+  /** Enables autolock in a swarm whose only manager is the caller. Keeps an existing key. */
   public static Command<ClusterId> switchOn(String key) {
     return changing(
         cluster ->
             cluster.bookkeeping().unlockKey().isPresent() ? cluster : handingOver(cluster, key));
   }
 
-  /** For a log that was put back from a backup: the keys of today, or none, hold again. */
+  /** Reinstates the current keys after the log was restored from an older file backup. */
   public static Command<ClusterId> restore(LockSetting today) {
     return changing(cluster -> with(cluster, today.key(), today.heldKeys()));
   }
@@ -57,7 +57,7 @@ public final class Autolock {
             });
   }
 
-  /** The operator has this key: those from before it stop working. */
+  /** Records that the operator has this key, which invalidates all earlier keys. */
   public static Command<ClusterId> fetched(String key) {
     return (draft, context) ->
         ClusterCommands.withCluster(
@@ -81,8 +81,8 @@ public final class Autolock {
   }
 
   /**
-   * The version that an update stands for. A fetch is noted a moment after its command has ended,
-   * and must not put the next command of a script out of sequence.
+   * Maps the version from before a recorded fetch to the current one. The fetch is recorded with a
+   * delay, and must not make a script's next update fail as out of sequence.
    */
   static long meant(Cluster cluster, long version) {
     return cluster
@@ -111,7 +111,7 @@ public final class Autolock {
     return !kept.unlockKey().stream().toList().containsAll(kept.heldUnlockKeys());
   }
 
-  /** The cluster after an update. A rotation without autolock means nothing, as with Docker. */
+  /** Applies an update's autolock settings. As in Docker, rotating needs autolock to be on. */
   static Cluster updated(Cluster cluster, boolean on, boolean rotate, DecisionContext context) {
     Cluster.Bookkeeping kept = cluster.bookkeeping();
     if (!on) {
@@ -123,8 +123,8 @@ public final class Autolock {
   }
 
   /**
-   * The key that is replaced is held, too: its fetch may not be noted yet. The oldest key is the
-   * only one that the operator certainly has, so it always stays.
+   * Sets a new key and keeps the replaced one valid, since its fetch may not be recorded yet. The
+   * oldest key is the only one that the operator certainly has, so it is never evicted.
    */
   private static Cluster handingOver(Cluster cluster, String key) {
     List<String> held = new ArrayList<>(cluster.bookkeeping().heldUnlockKeys());

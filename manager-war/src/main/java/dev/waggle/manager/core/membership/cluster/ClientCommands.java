@@ -29,13 +29,13 @@ import java.util.regex.Pattern;
 public final class ClientCommands {
   static final int MOST_CLIENTS = 200;
 
-  /** All are in each manager's certificate, and Java takes no handshake of more than 32 KB. */
+  /** Each manager's certificate lists all hosts, and Java limits a handshake to 32 KB. */
   static final int MOST_HOSTS = 32;
 
   private static final Duration USUAL = Duration.ofDays(90);
   private static final Duration LONGEST = Duration.ofDays(3650);
 
-  /** What workers' certificates name: the role, and a node's id. */
+  /** Matches the names in a worker's certificate: its role and its node id. */
   private static final Pattern OF_WORKERS = Pattern.compile("(?i)swarm-worker|[0-9a-z]{25}");
 
   private ClientCommands() {}
@@ -71,7 +71,7 @@ public final class ClientCommands {
                 }));
   }
 
-  /** Takes a client's certificate back; doing so twice changes nothing. */
+  /** Revokes a client's certificate. Idempotent. */
   public static Command<String> revoke(String name) {
     return Command.of(
         same -> same,
@@ -90,7 +90,7 @@ public final class ClientCommands {
                 }));
   }
 
-  /** The request with no longer a lifetime than its certificate has. */
+  /** Caps the requested lifetime at the remaining validity of the signed certificate. */
   public static ClientRequest atMost(ClientRequest request, Duration left) {
     return request.lifetime().orElse(USUAL).compareTo(left) <= 0
         ? request
@@ -102,7 +102,7 @@ public final class ClientCommands {
             request.certificateRequest());
   }
 
-  /** What is wrong with the request in any swarm. */
+  /** Validates the request without the state, and returns the first error. */
   public static Optional<String> fault(ClientRequest request) {
     if (!request.name().matches(RemoteClient.NAME)) {
       return Optional.of(

@@ -7,10 +7,7 @@ import dev.waggle.model.api.ClientRequest;
 import dev.waggle.model.api.ClientSummary;
 import java.util.List;
 
-/**
- * Port: the operations on remote clients that need the CA's key or the clock. Both calls block, as
- * those of the proposals.
- */
+/** The operations on remote clients that need the CA's key or the clock. Both calls block. */
 public interface ClientIssuer {
   /**
    * Adds the client and signs its certificate.
@@ -19,6 +16,6 @@ public interface ClientIssuer {
    */
   ClientGrant add(ClientRequest request, Proposals proposals);
 
-  /** All clients that the swarm remembers, as they stand now. */
+  /** Lists all stored clients with their current state. */
   List<ClientSummary> list(Proposals proposals);
 }

@@ -21,7 +21,7 @@ public final class ClientRules {
         .findFirst();
   }
 
-  /** All that are remembered, by name. */
+  /** Lists all stored clients, sorted by name. */
   public static List<ClientSummary> list(Cluster cluster, Instant now) {
     return cluster.bookkeeping().clients().stream()
         .map(
@@ -32,7 +32,7 @@ public final class ClientRules {
         .toList();
   }
 
-  /** Why the owner of that key is not served under that name; empty if it is. */
+  /** Returns why the client with this name and key is refused; empty if it is accepted. */
   public static Optional<String> refusal(Cluster cluster, String name, String key, Instant now) {
     Optional<RemoteClient> known = named(cluster, name).filter(client -> client.key().equals(key));
     Optional<String> why =
@@ -84,7 +84,7 @@ public final class ClientRules {
         .orElse(List.of(present));
   }
 
-  /** The clients once the new root alone counts. The others stay ended if their root comes back. */
+  /** Detaches clients from the old root, so they stay invalid even if that root is reused. */
   static List<RemoteClient> afterRotation(Cluster rotating) {
     String next = roots(rotating).get(0).digest();
     return rotating.bookkeeping().clients().stream()

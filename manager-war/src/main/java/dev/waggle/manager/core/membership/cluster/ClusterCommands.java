@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 
-/** What is done to the cluster itself, and who is part of it. */
+/** Commands that create and update the cluster object, and admit nodes. */
 public final class ClusterCommands {
   private ClusterCommands() {}
 
   /**
-   * Writes the cluster object and its first node. Done once; a second time it changes nothing, so
-   * that a founder that was killed in between can repeat it.
+   * Writes the cluster object and its first node. Idempotent, so that a manager that crashed during
+   * init can repeat it.
    *
    * @throws RejectedException when the spec is faulty
    */
@@ -51,19 +51,17 @@ public final class ClusterCommands {
                 draft, cluster -> update(cluster, version, sent, rotation, draft, context)));
   }
 
-  /**
-   * Admits a machine whose token was found valid; again for a node that is there, without effect.
-   */
+  /** Admits a machine whose token has been verified. Has no effect if the node exists. */
   public static Command<Admitted> admit(NewNode joining) {
     return (draft, context) ->
         withCluster(draft, cluster -> admit(cluster, joining, draft, context));
   }
 
   /**
-   * The node has this certificate now.
+   * Records a node's renewed certificate.
    *
-   * @param certificatePem with the one before, as the node's bookkeeping keeps them
-   * @param raftAddr where its part of the log is reached; kept for a manager only
+   * @param certificatePem the new certificate together with the previous one
+   * @param raftAddr the node's Raft address; stored only for a manager
    */
   public static Command<NodeId> renewed(
       NodeId id, String certificatePem, Optional<String> raftAddr) {

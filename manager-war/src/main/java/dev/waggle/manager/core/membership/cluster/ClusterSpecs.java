@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** From the cluster spec that was sent to the one that is stored. */
+/** Validates a submitted cluster spec, and normalizes it for storage. */
 final class ClusterSpecs {
   private static final String NAME = "default";
   private static final Predicate<Duration> SET = time -> !time.isZero();
@@ -27,16 +27,14 @@ final class ClusterSpecs {
   private ClusterSpecs() {}
 
   /**
-   * Ends a request whose spec is faulty.
-   *
-   * @throws RejectedException with the first reason
+   * @throws RejectedException with the spec's first validation error
    */
   static void check(ClusterSpec spec) {
     SpecFaults.refuse(SpecValidator.cluster(spec));
   }
 
   /**
-   * The same at init, where Docker makes the swarm first and then changes its settings.
+   * Validates at init, with Docker's message: it creates the swarm and then updates the settings.
    *
    * @throws RejectedException with the first reason
    */
@@ -55,7 +53,7 @@ final class ClusterSpecs {
     }
   }
 
-  /** At init: what is left out or zero gets the default. */
+  /** Normalizes for init: missing and zero values get their defaults. */
   static ClusterSpec initial(Optional<ClusterSpec> sent) {
     ClusterSpec given = sent.orElse(ClusterSpec.DEFAULT);
     return new ClusterSpec(
@@ -81,7 +79,7 @@ final class ClusterSpecs {
         given.extra());
   }
 
-  /** At update: what is left out goes back to zero, not to what it was. */
+  /** Normalizes for an update: missing values are reset to zero, not kept. */
   static ClusterSpec updated(ClusterSpec sent) {
     return new ClusterSpec(
         Optional.of(NAME),
@@ -126,7 +124,7 @@ final class ClusterSpecs {
         spec.defaultLogDriver(), spec.taskDefaults().map(TaskDefaults::extra).orElse(Extra.NONE));
   }
 
-  /** Without unknown fields: one of them may be a key, which {@code docker info} would show. */
+  /** Drops unknown fields: one may hold a private key, which {@code docker info} would show. */
   private static CaConfig ca(ClusterSpec spec, Optional<Duration> expiry) {
     return new CaConfig(
         expiry,

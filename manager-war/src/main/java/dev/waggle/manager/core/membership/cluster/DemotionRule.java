@@ -6,7 +6,7 @@ import dev.waggle.model.object.Node;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether a manager may become a worker, in Docker's words where it may not (ERRORS of 08, 17). */
+/** Decides whether a manager may be demoted. Refusals use Docker's messages. */
 public final class DemotionRule {
   private static final Rejection LAST =
       Rejection.failedPrecondition("attempting to demote the last manager of the swarm");
@@ -17,8 +17,8 @@ public final class DemotionRule {
   private DemotionRule() {}
 
   /**
-   * Why not; empty if it may. Others whose demotion is under way count as gone, so that demotions
-   * that come together are refused as they would be one after the other.
+   * Returns why the demotion is refused, if it is. Managers already being demoted count as gone, so
+   * that concurrent demotions get the same answers as sequential ones.
    */
   public static Optional<Rejection> refusal(ClusterState state, Node manager, LogMembers log) {
     List<String> seated =

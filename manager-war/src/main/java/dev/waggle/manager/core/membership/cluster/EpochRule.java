@@ -12,13 +12,13 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The rule for a manager that sees other managers in other epochs (R11). With a leader it
- * continues, because no other epoch has what that leader acknowledged. Without one it is superseded
- * by any later epoch that it does not know to be another swarm's.
+ * Decides what a manager does when other managers are in other epochs (R11 in the Raft design). If
+ * it has a leader it continues, because no other epoch has that leader's writes. Otherwise any
+ * later epoch supersedes it, unless that epoch is known to be a separate swarm.
  *
- * @param epoch this manager's
- * @param notOurs epochs that were begun apart from it
- * @param leader whether this manager has one
+ * @param epoch this manager's epoch
+ * @param notOurs the epochs known to be separate swarms
+ * @param leader whether this manager has a leader
  */
 public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
   public static final String REMOVED =
@@ -31,23 +31,19 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
   /** Whether a manager has a leader. */
   public enum Leader {
     KNOWN,
-    /** A minute ago at most: the next one may be elected yet, and goes on. */
+    /** Lost within the last minute, so an election may still succeed. */
     JUST_LOST,
     NONE
   }
 
-  /**
-   * What another manager said.
-   *
-   * @param by its address
-   */
+  /** The epoch status reported by the manager at the address {@code by}. */
   public record Told(String by, ManagerLife life) {}
 
   public boolean led() {
     return leader == Leader.KNOWN;
   }
 
-  /** Why this manager must take no part in its log; empty if it may. */
+  /** Returns why this manager must stop taking part in Raft; empty if it may continue. */
   public Optional<String> superseded(Collection<Told> told) {
     if (led()) {
       return Optional.empty();
@@ -80,8 +76,8 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
   }
 
   /**
-   * The epochs that are known by now to be another swarm's, in order; to be written down, so that a
-   * restart without a leader changes nothing.
+   * Returns the epochs known to be separate swarms, sorted. The caller stores them, so that they do
+   * not supersede this manager when it restarts without a leader.
    */
   public List<Epoch> foreign(Collection<Told> told) {
     SortedSet<Epoch> apart = new TreeSet<>(ORDER);
@@ -101,7 +97,7 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
     return told.stream().map(Told::life).filter(other -> other.epoch().equals(epoch));
   }
 
-  /** That another swarm of this name has a leader, too, and how to end one; empty if none has. */
+  /** Returns a split-brain warning if a manager of another epoch has a leader, too. */
   public Optional<String> twoSwarms(Collection<Told> told) {
     return told.stream()
         .filter(other -> other.life().hasLeader() && !other.life().epoch().equals(epoch))
@@ -120,8 +116,8 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
   }
 
   /**
-   * Why the swarm must not be made anew from this manager's data: another manager has newer data,
-   * or a leader. Managers of another swarm do not count.
+   * Returns why {@code --force-new-cluster} is refused here: another manager has newer data, or a
+   * leader. Managers of another swarm do not count.
    *
    * @param lastTerm of the last entry of this manager's log
    * @param lastIndex of that entry
@@ -134,7 +130,7 @@ public record EpochRule(Epoch epoch, List<Epoch> notOurs, Leader leader) {
         .findFirst();
   }
 
-  /** Why no epoch may begin: a locked manager cannot say how far its log is. */
+  /** Forbids a new epoch while a manager is locked, since it cannot report its log position. */
   public static Optional<String> forbidByLocked(Collection<ManagerAddress> locked) {
     return locked.stream()
         .findFirst()

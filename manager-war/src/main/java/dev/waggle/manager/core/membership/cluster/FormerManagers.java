@@ -6,20 +6,20 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.spec.Role;
 
 /**
- * Nodes that are managers no more and may still show the certificate of one. What counts is the
- * role that the leader would sign today: it is in the state before a joining or promoted manager
- * has its certificate, and changes at a demotion when the node's voter is gone.
+ * Recognizes demoted or removed managers, which may still hold a manager's certificate. The role in
+ * the state decides. It is set before a joining or promoted manager gets its certificate, and
+ * changes at a demotion once the node has left the voters.
  */
 public final class FormerManagers {
   private FormerManagers() {}
 
-  /** Nobody is one as long as there is no swarm in the state: it is being made, or on its way. */
+  /** Returns whether the node is not a manager. False while the state has no cluster yet. */
   public static boolean include(ClusterState state, NodeId node) {
     return state.cluster().isPresent()
         && state.nodes().get(node).map(Node::role).filter(Role.MANAGER::equals).isEmpty();
   }
 
-  /** Whether it was a node of this swarm and was taken out of it; its id never comes back. */
+  /** Returns whether the node was removed from this swarm. Node ids are never reused. */
   public static boolean wasRemoved(ClusterState state, NodeId node) {
     return state
         .cluster()
@@ -28,11 +28,9 @@ public final class FormerManagers {
   }
 
   /**
-   * Whether the log is closed to that node. It is not while a voter of it is to be evicted, which
-   * may be needed for just that; nor to anybody while no leader is known, for the one that is kept
-   * out may be the next leader, and what the state does not say yet comes from that one only.
-   *
-   * @param leaderKnown whether this manager leads or follows somebody
+   * Returns whether the Raft port refuses the node. A voter is never refused, since its own removal
+   * may need its vote. No node is refused while there is no leader: the local state may be
+   * outdated, and that node may be the next leader.
    */
   public static boolean keptOutOfLog(
       ClusterState state, LogMembers log, boolean leaderKnown, NodeId node) {

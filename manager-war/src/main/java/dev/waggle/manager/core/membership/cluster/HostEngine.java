@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Port: what the host and its container engine say of themselves. Calls may take seconds. */
+/** Queries the host and its container engine. Calls may take seconds. */
 public interface HostEngine {
-  /** The engine's own {@code /info}, or what the host tells where no engine answers. */
+  /** Returns the engine's {@code /info}, or basic host data if the engine does not answer. */
   Map<String, Object> info();
 
   /** The engine's own {@code /version}; empty where no engine answers. */
   Optional<Map<String, Object>> version();
 
   /**
-   * What the image's registry tells the engine; empty if one of them does not answer or refuses.
+   * Looks up an image in its registry through the engine; empty if either fails or refuses.
    *
    * @param image a well-formed reference
    * @param registryAuth credentials as clients send them
@@ -23,7 +23,7 @@ public interface HostEngine {
 
   SecretDrivers secretDrivers();
 
-  /** False where tasks are processes, and images mean nothing. */
+  /** Returns false on the process runtime, which has no engine and no images. */
   boolean isConfigured();
 
   /**

@@ -12,9 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * How long a node may come for its next certificate after the present one has ended: until the
- * swarm has run for 30 more days. Time in which all of the swarm is off does not count, so the end
- * is written down in cluster time, by a leader that sees it.
+ * The grace period for renewing an expired node certificate: 30 days of the swarm's running time.
+ * Time in which the whole swarm is off does not count, so the leader records each expiry in cluster
+ * time.
  */
 public final class LateRenewal {
   static final Duration LIMIT = Duration.ofDays(30);
@@ -22,8 +22,8 @@ public final class LateRenewal {
   private LateRenewal() {}
 
   /**
-   * Whether that node comes too late. A member of the log never does: it has the state, and may be
-   * the last that has it.
+   * Returns whether the node's grace period is over. It never ends for a manager, which may hold
+   * the last copy of the state.
    */
   public static boolean isOver(ClusterState state, Node node) {
     OptionalLong ended = node.bookkeeping().certificateEndedMillis();
@@ -33,8 +33,8 @@ public final class LateRenewal {
   }
 
   /**
-   * The nodes whose days count. While the CA is away none can renew, so they count from its return.
-   * A node that was too late before stays so.
+   * Returns the nodes whose grace period has begun. An outage of the external CA restarts the
+   * period, since no node can renew then. A period that was already over stays over.
    */
   public static Set<NodeId> late(ClusterState state, Predicate<Node> hasEnded, boolean caAway) {
     return state.nodes().stream()
@@ -44,7 +44,7 @@ public final class LateRenewal {
         .collect(Collectors.toSet());
   }
 
-  /** Whether it is written down of just these nodes that their certificates have ended. */
+  /** Returns whether exactly these nodes are recorded as expired. */
   public static boolean isNoted(ClusterState state, Set<NodeId> ended) {
     return state.nodes().stream().allMatch(node -> isNoted(node, ended));
   }
@@ -54,8 +54,8 @@ public final class LateRenewal {
   }
 
   /**
-   * Writes down that the certificates of these nodes have ended and those of all others have not: a
-   * leader before may have had a wrong clock.
+   * Records these nodes' certificates as expired, and clears the record of all other nodes, since
+   * an earlier leader's clock may have been wrong.
    */
   public static Command<Integer> note(Set<NodeId> ended) {
     return (draft, context) -> {

@@ -13,19 +13,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The advice of a manager that has no leader: the next step, and the manager to take it on. Steps
- * that lose nothing come first. One that can lose acknowledged writes says so, and is named without
- * a condition only when no other is left. Managers that see the same give the same advice.
+ * Tells the operator how to get a leader again: the next step, and on which manager. Lossless steps
+ * come first. A step that can lose acknowledged writes says so, and is recommended outright only as
+ * a last resort. Managers with the same information give the same advice.
  */
 public final class Leaderless {
 
-  /** The newest log is the greatest; of equal ones a whole one, then the first by id. */
+  /** Ranks the newest log highest. Ties go to an undamaged log, then to the lowest id. */
   private static final Comparator<Voter> BEST =
       Voter.BY_END
           .thenComparing(voter -> voter.is(Condition.WHOLE))
           .thenComparing(Voter::id, Comparator.reverseOrder());
 
-  /** How a manager is found. */
+  /** The condition of a manager. */
   public enum Condition {
     OFF,
     LOCKED,
@@ -33,19 +33,19 @@ public final class Leaderless {
     STOPPED,
     /** Its log was damaged, and it waits for a copy. */
     SET_ASIDE,
-    /** Only its last entry is damaged: it votes as if it had that, and does not stand (R14). */
+    /** Only its last entry is damaged. It votes as if it had the entry, but is no candidate. */
     CUT,
     WHOLE,
     /** It has a leader. */
     LED,
     /** It is in a later epoch. */
     RECREATED,
-    /** It runs, and has not told more. */
+    /** It runs, but has reported no details. */
     UNKNOWN
   }
 
   /**
-   * A voter, as it is found.
+   * A voter and its observed condition.
    *
    * @param name by which the operator finds its machine
    * @param term of its last entry, damaged or not
@@ -58,16 +58,15 @@ public final class Leaderless {
     private static final Comparator<Voter> BY_END =
         Comparator.comparingLong(Voter::term).thenComparingLong(Voter::index);
 
-    /** One whose log is not known. */
+    /** Creates a voter whose log position is unknown. */
     public static Voter of(NodeId id, String name, Condition condition) {
       return new Voter(id, name, condition, 0, 0, "");
     }
 
     /**
-     * One that has answered a manager of that epoch.
+     * Creates a voter from its answer to a manager in the epoch {@code asking}.
      *
-     * @param notOurs epochs that were begun while the asking one had a leader, and so lack its
-     *     writes
+     * @param notOurs epochs that began while {@code asking} had a leader, and so lack its writes
      */
     public static Voter of(
         NodeId id, String name, ManagerLife life, Epoch asking, List<Epoch> notOurs) {
@@ -89,7 +88,7 @@ public final class Leaderless {
           .orElseGet(() -> of(id, name, setAside ? Condition.SET_ASIDE : Condition.STOPPED));
     }
 
-    /** For an older version, which names its damaged entry only in its votes. */
+    /** Marks the last entry as damaged. Older versions report that only in their votes. */
     public Voter withCut(String named) {
       return is(Condition.WHOLE)
           ? new Voter(id, name, Condition.CUT, term, index + 1, named)
@@ -109,12 +108,7 @@ public final class Leaderless {
     this.readable = all(Condition.WHOLE, Condition.CUT);
   }
 
-  /**
-   * What to do.
-   *
-   * @param voters all, the advising manager among them if it is one
-   * @param self the advising manager
-   */
+  /** Returns the advice of the manager {@code self}, given the conditions of all voters. */
   public static String advice(Collection<Voter> voters, NodeId self) {
     Leaderless found = new Leaderless(voters);
     return voters.isEmpty() ? "" : found.elsewhere(self).orElseGet(found::steps);
@@ -131,7 +125,7 @@ public final class Leaderless {
         .orElse(id.value());
   }
 
-  /** The swarm goes on without this manager. */
+  /** Returns advice for the case that the swarm runs without this manager. */
   private Optional<String> elsewhere(NodeId self) {
     List<Voter> led = all(Condition.LED);
     if (!led.isEmpty()) {
@@ -210,7 +204,7 @@ public final class Leaderless {
   }
 
   private String force(Voter best) {
-    // Each quorum has a member among so many logs. But these may not know of a newer voter.
+    // This many logs intersect every quorum, unless a voter was added that they do not know.
     boolean meetsEachQuorum = readable.size() > voters.size() - quorum();
     List<NodeId> running =
         all(Condition.SET_ASIDE, Condition.CUT, Condition.WHOLE).stream()

@@ -21,10 +21,10 @@ public final class LeaveRule {
 
   private LeaveRule() {}
 
-  /** What a node is when it is asked to leave. */
+  /** The state of a node that is asked to leave. */
   public sealed interface Standing {}
 
-  /** In no swarm, and not on the way into one. */
+  /** A node that is neither in a swarm nor joining one. */
   public record Outside() implements Standing {}
 
   /** A worker, or a node whose join is not granted yet. */
@@ -36,8 +36,8 @@ public final class LeaveRule {
   /**
    * A manager.
    *
-   * @param active whether it is ready and can be asked
-   * @param others what it knows of all managers; empty if the swarm has no leader to tell
+   * @param active whether it is ready to serve requests
+   * @param others the reachability of all managers; empty if the swarm has no leader
    */
   public record Manager(boolean active, Optional<Managers> others) implements Standing {}
 
@@ -56,7 +56,7 @@ public final class LeaveRule {
     }
   }
 
-  /** Why not, in Docker's words; empty if the node may leave. Only force helps then. */
+  /** Returns Docker's message if leaving is refused; empty if the node may leave. */
   public static Optional<String> refusal(Standing standing, boolean force) {
     if (standing instanceof Outside) {
       return Optional.of(OUTSIDE);

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * This node's part in a swarm, as {@code /info} shows it.
+ * This node's swarm status, as {@code /info} shows it.
  *
  * @param address advertised address without port, empty outside a swarm
- * @param controlAvailable whether this node is a manager that can be asked
- * @param error why it is in trouble, empty when it is not
+ * @param controlAvailable whether this node is a manager that serves requests
+ * @param error the node's error message; empty if there is none
  * @param managers all known managers, itself included
- * @param warnings what an operator should know though it works
+ * @param warnings problems that do not stop the node
  */
 public record LocalSwarm(
     State state,
@@ -38,27 +38,26 @@ public record LocalSwarm(
     this(state, nodeId, address, controlAvailable, error, managers, List.of());
   }
 
-  /** In no swarm. */
   public static final LocalSwarm INACTIVE =
       new LocalSwarm(State.INACTIVE, Optional.empty(), "", false, "", List.of());
 
-  /** What Docker tells whoever asks a node outside a swarm. */
+  /** Docker's error for a swarm request to a node outside a swarm. */
   public static final String IN_NO_SWARM =
       "This node is not a swarm manager. Use \"docker swarm init\" or \"docker swarm join\" to"
           + " connect this node to swarm and try again.";
 
-  /** What Docker tells whoever asks a worker for what managers know. */
+  /** Docker's error for a request to a worker that only a manager can serve. */
   public static final String WORKER_CANNOT_TELL =
       "This node is not a swarm manager. Worker nodes can't be used to view or modify cluster"
           + " state. Please run this command on a manager node or promote the current node to a"
           + " manager.";
 
-  /** What Docker tells while a manager does not know the swarm yet. */
+  /** Docker's error while a manager has no cluster state yet. */
   public static final String MANAGER_IS_PREPARED =
       "This node is not a swarm manager. Manager is being prepared or has trouble connecting to the"
           + " cluster.";
 
-  /** What Docker tells whoever asks a locked manager. */
+  /** Docker's error for a request to a locked manager. */
   public static final String IS_LOCKED =
       "Swarm is encrypted and needs to be unlocked before it can be used. Please use \"docker"
           + " swarm unlock\" to unlock it.";
@@ -68,7 +67,7 @@ public record LocalSwarm(
     return new LocalSwarm(State.LOCKED, Optional.empty(), address, false, IS_LOCKED, List.of());
   }
 
-  /** With these shown, too. */
+  /** Returns a copy with these warnings appended. */
   public LocalSwarm withWarnings(Collection<String> more) {
     return more.isEmpty()
         ? this

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Who votes in the log at the moment, as the leader sees it. Soft.
+ * The current Raft voters and their reachability, as seen locally. Not replicated.
  *
  * @param voters raft ids of the newest configuration
  * @param reachable raft ids that answer, the leader's own included
@@ -16,7 +16,7 @@ public record LogMembers(List<String> voters, Set<String> reachable) {
     reachable = Set.copyOf(reachable);
   }
 
-  /** On a node that takes no part in the log. */
+  /** The value on a node that is not a Raft member. */
   public static final LogMembers NONE = new LogMembers(List.of(), Set.of());
 
   boolean votes(String raftId) {
@@ -27,7 +27,7 @@ public record LogMembers(List<String> voters, Set<String> reachable) {
     return reachable.contains(raftId);
   }
 
-  /** Whether those that stay could go on without the others: most of them answer. */
+  /** Returns whether a majority of the remaining voters is reachable. */
   boolean canSpare(Collection<String> leaving) {
     List<String> rest = voters.stream().filter(voter -> !leaving.contains(voter)).toList();
     long answering = rest.stream().filter(reachable::contains).count();

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.membership.cluster;
 
 import java.util.List;
 
-/** Port: a bare sign of life from machines, as this node sees it. */
+/** Checks from this node, by a TCP connect, whether machines are alive. */
 @FunctionalInterface
 public interface MachineProbe {
   /**

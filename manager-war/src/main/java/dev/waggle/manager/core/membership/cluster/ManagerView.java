@@ -5,18 +5,18 @@ import dev.waggle.model.id.NodeId;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Port: what this node sees of the managers. Soft, and never waits. */
+/** This node's local view of the managers. It is not replicated, and no call blocks. */
 public interface ManagerView {
-  /** The leader that this node follows or is. */
+  /** Returns the current leader, which may be this node. */
   Optional<NodeId> leaderNode();
 
   /**
-   * How the leader shows nodes where that differs from what is written: without a session, or not
-   * ready by their own word. Empty on a manager that does not lead.
+   * Returns the live statuses that differ from the stored ones: of nodes that have no session or
+   * report that they are not ready. Empty on a follower.
    */
   SortedMap<NodeId, ShownStatus> shown();
 
-  /** Who votes in the log, as this node sees it. */
+  /** Returns the Raft voters and their reachability. */
   LogMembers log();
 
   /** Why there is no leader and what to do, in sentences; empty if nothing is known. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a swarm begins with.
+ * The parameters of a new swarm.
  *
  * @param spec as the request sent it: what it leaves out or sets to zero gets the default
  * @param first the manager that makes the swarm
@@ -28,7 +28,6 @@ public record NewCluster(
    * @param dataPathPort UDP port of overlay traffic
    */
   public record Addresses(Optional<List<String>> pool, long subnetSize, long dataPathPort) {
-    /** What holds if the request says nothing. */
     public static final Addresses DEFAULT =
         new Addresses(Optional.of(List.of("10.0.0.0/8")), 24, 4789);
 
@@ -40,7 +39,7 @@ public record NewCluster(
     }
   }
 
-  /** The swarm's certificate authority and who may join it. */
+  /** The swarm's certificate authority and join tokens. */
   public record Authority(String keyPem, String certPem, TlsInfo tlsInfo, JoinTokens tokens) {
     @Override
     public String toString() {

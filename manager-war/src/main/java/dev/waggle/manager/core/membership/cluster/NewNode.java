@@ -9,9 +9,9 @@ import java.util.Optional;
 /**
  * A machine that becomes a node.
  *
- * @param id the one in its certificate
+ * @param id the node id in its certificate
  * @param clusterAddr host and port of its cluster port
- * @param raftAddr host and port of its part of the log; only of managers
+ * @param raftAddr host and port of its Raft port; only for managers
  */
 public record NewNode(
     NodeId id,

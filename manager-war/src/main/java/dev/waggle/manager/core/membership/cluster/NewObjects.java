@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** The objects that a swarm and its nodes begin as. */
+/** Creates the initial objects of a new swarm or node. */
 final class NewObjects {
   private static final long FIRST_EPOCH = 1;
 
@@ -65,7 +65,7 @@ final class NewObjects {
         Optional.empty());
   }
 
-  /** Not ready before its agent has opened a session. */
+  /** Creates a node in state Unknown. It becomes Ready when its agent opens a session. */
   static Node node(NewNode joining, Optional<String> raftId, long epoch, DecisionContext context) {
     return new Node(
         joining.id(),

@@ -42,7 +42,7 @@ public final class OlderNodes {
 
   /** Why the machine cannot join in that role, apart from what {@link #admitting} checks. */
   public static Optional<Rejection> refusal(ClusterState state, JoinRequest request, Role role) {
-    // The features without a format came with the version that greets.
+    // Every version that sends a greeting supports the features that have no format number.
     if (request.greeting().isPresent()) {
       return Optional.empty();
     }
@@ -63,10 +63,10 @@ public final class OlderNodes {
   }
 
   /**
-   * The admission of a node, checked and noted in the same round, so that no step of the format
-   * comes between.
+   * Wraps an admission to check and record the node's supported format in the same round, so that
+   * the swarm's format cannot rise in between.
    *
-   * @param readsFormat as its request says
+   * @param readsFormat the highest state format that the node can read
    */
   public static Command<Admitted> admitting(
       Role role, OptionalLong readsFormat, Command<Admitted> admission) {
@@ -102,8 +102,8 @@ public final class OlderNodes {
   }
 
   /**
-   * Workers count too: an older one misreads the dates that such a CA writes, and may renew without
-   * end.
+   * Requires support for external CAs on all nodes. Even an older worker misreads the dates that
+   * such a CA writes, and may renew endlessly.
    */
   static Optional<Rejection> requireExternalCa(Draft draft, DecisionContext context) {
     List<Node> older =

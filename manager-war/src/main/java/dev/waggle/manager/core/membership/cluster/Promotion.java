@@ -11,8 +11,8 @@ import dev.waggle.model.spec.Role;
 import java.util.Optional;
 
 /**
- * Gives workers that shall be managers that role and an identity in the log, once they are ready:
- * one that is down waits until it is back. The rest the node does itself, as at a join.
+ * Gives a promoted worker the manager role and a raft id once it is Ready. The node then performs
+ * the remaining steps itself, as in a join.
  */
 public final class Promotion implements Decider {
   @Override

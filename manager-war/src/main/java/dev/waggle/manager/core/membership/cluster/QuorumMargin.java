@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** What a manager says when the swarm cannot lose another one. Used by one thread. */
+/** Warns when one more failed manager would cost the quorum. Not thread-safe. */
 public final class QuorumMargin {
   private boolean oneOfTwo;
 
   /**
-   * The line for the console, once each time that this manager becomes one of two voters.
+   * Returns a warning to log, once each time that this manager becomes one of two voters.
    *
-   * @param self its raft id. A third manager reads of two voters while it fetches the log.
+   * @param self this manager's raft id. A joining third manager sees two voters, but must not warn
    */
   public Optional<String> notice(LogMembers log, String self) {
     boolean said = oneOfTwo;

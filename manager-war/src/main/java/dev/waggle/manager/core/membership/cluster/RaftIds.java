@@ -2,7 +2,7 @@ package dev.waggle.manager.core.membership.cluster;
 
 import dev.waggle.model.id.NodeId;
 
-/** Identities of members of the log: {@code <node id>.<n>}, never used twice. */
+/** The ids of Raft members: {@code <node id>.<n>}, never reused. */
 public final class RaftIds {
   /** The number of the manager that makes a swarm. */
   public static final long FIRST = 1;
@@ -13,12 +13,11 @@ public final class RaftIds {
     return node.value() + "." + number;
   }
 
-  /** Whether that identity was given to this node. */
   static boolean isOf(String raftId, NodeId node) {
     return raftId.startsWith(node.value() + ".");
   }
 
-  /** The one that the founder of a swarm has before there is a log to ask. */
+  /** Returns the raft id of a swarm's first manager, which needs it before the log exists. */
   public static String ofFounder(NodeId node) {
     return of(node, FIRST);
   }

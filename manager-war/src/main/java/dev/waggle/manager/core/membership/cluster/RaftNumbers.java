@@ -5,11 +5,10 @@ import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Cluster;
 
-/** Hands out the numbers of {@link RaftIds}: none of them twice, as long as the swarm exists. */
+/** Allocates the numbers of {@link RaftIds}, which are unique within a swarm. */
 final class RaftNumbers {
   private RaftNumbers() {}
 
-  /** The next identity in the log, for this node. */
   static String next(Draft draft, Cluster cluster, NodeId node, DecisionContext context) {
     long number = cluster.bookkeeping().nextRaftNumber();
     draft.put(

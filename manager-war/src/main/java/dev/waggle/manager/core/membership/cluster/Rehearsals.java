@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.model.object.Cluster;
 import java.util.Optional;
 
-/** What a rehearsal of a restore says of itself. */
+/** The messages of a swarm that was created by {@code waggle restore --rehearse}. */
 public final class Rehearsals {
   private static final String END =
       "End it with \"docker swarm leave --force\". To restore in earnest, then run \"waggle restore\" without --rehearse.";

@@ -7,30 +7,18 @@ import dev.waggle.protocol.RaftSeat;
 import dev.waggle.protocol.RenewGrant;
 import java.util.Optional;
 
-/** What a node becomes by its next certificate. */
+/** How a certificate renewal changes a node's role. */
 public sealed interface RoleChange {
-  /**
-   * It stays what it is, and shows the new certificate.
-   *
-   * @param next what it knows of the swarm now
-   */
+  /** The role is unchanged. {@code next} may have a new epoch and list of managers. */
   record Keeps(NodeIdentity next) implements RoleChange {}
 
-  /**
-   * Another role, or another identity in the log: what it has of the log is not of use any more.
-   *
-   * @param next who it is then
-   */
+  /** The role or the raft id changes, so the node's Raft log must be discarded. */
   record Becomes(NodeIdentity next) implements RoleChange {}
 
-  /**
-   * The answer is not of this epoch, and is not acted on.
-   *
-   * @param why for people
-   */
+  /** The grant comes from another epoch and is ignored. {@code why} is for the operator. */
   record Foreign(String why) implements RoleChange {}
 
-  /** Compares who a member of a swarm is with what a leader says. */
+  /** Compares a node's stored identity with the leader's renewal grant. */
   static RoleChange of(NodeIdentity self, RenewGrant grant) {
     if (grant.epoch().count() < self.epoch().count()) {
       return new Foreign(
@@ -65,9 +53,9 @@ public sealed interface RoleChange {
   }
 
   /**
-   * A later epoch may stem from data that is older than this manager's promotion. Then the log here
-   * may be the last copy of acknowledged writes, and only a demotion since is the operator's word.
-   * An older leader does not tell.
+   * Returns whether the grant would delete the log although the operator demoted nobody. A later
+   * epoch may stem from data older than this manager's promotion, so this log may be the last copy
+   * of acknowledged writes. Older leaders do not report demotions, and are trusted.
    */
   private static boolean costsLogUnasked(NodeIdentity self, RenewGrant grant) {
     long own = self.epoch().count();

@@ -15,11 +15,11 @@ import dev.waggle.protocol.RaftSeat;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What the managers' own machinery writes about roles and seats; each may be repeated. */
+/** Internal commands that change managers' roles and raft ids. All are safe to retry. */
 public final class RoleCommands {
   private RoleCommands() {}
 
-  /** The voter of a demoted manager is gone: its next certificate is a worker's. */
+  /** Makes a demoted manager a worker, once it has been removed from the voters. */
   public static Command<NodeId> demoted(NodeId id) {
     return (draft, context) ->
         ClusterCommands.withNode(
@@ -38,9 +38,7 @@ public final class RoleCommands {
             });
   }
 
-  /**
-   * Gives a manager that lost its log a new identity in it; the voter of its old one is evicted.
-   */
+  /** Gives a new raft id to a manager that lost its log. Its old id is then evicted. */
   public static Command<Admitted> readmit(NodeId manager) {
     return (draft, context) ->
         ClusterCommands.withCluster(
@@ -64,15 +62,12 @@ public final class RoleCommands {
   }
 
   /**
-   * One manager's data alone have become the next epoch of the swarm. Services, tasks and nodes
-   * stay as they are; the other managers lose their seats, and come back only by demotion or a new
-   * join. That one is a manager from then on, whatever its role was about to become: nobody else
-   * could promote it.
+   * Starts a new epoch from one manager's data. Services, tasks and nodes are kept. The other
+   * managers lose their seats, and return only by demotion or a new join. The forcing node stays a
+   * manager even if it was being demoted, since no other could promote it.
    *
-   * @param self that manager; refused if its node was removed
-   * @param epoch the number of the new epoch
-   * @param clusterAddr where the manager is reached now
-   * @param seat by which it votes, and where its part of the log is reached now
+   * @param self the forcing manager; refused if its node was removed
+   * @param seat its raft id and current Raft address
    */
   public static Command<NodeId> forced(
       NodeId self, long epoch, String clusterAddr, RaftSeat.Voter seat) {
@@ -94,15 +89,15 @@ public final class RoleCommands {
                           .toList()
                           .forEach(other -> draft.put(unseated(other, context)));
                       draft.put(seated(node, clusterAddr, seat, context));
-                      // The others may have ended them while this manager was cut off.
+                      // The other managers may have ended console sessions in the meantime.
                       draft.state().consoleSessions().stream().toList().forEach(draft::remove);
                       return Verdict.accepted(self);
                     }));
   }
 
   /**
-   * The new epoch calls the nodes that an earlier restore still misses. With that restore's age, a
-   * node that has heard its leader since would refuse the only swarm.
+   * Resets the time of an earlier restore, whose missing nodes the new epoch still calls. With the
+   * old time, a node that has had a leader since would refuse the only swarm left.
    */
   private static Cluster.Bookkeeping inEpoch(
       Cluster.Bookkeeping kept, long epoch, DecisionContext context) {
@@ -113,11 +108,7 @@ public final class RoleCommands {
     return kept.withEpoch(epoch).withRestoration(afresh);
   }
 
-  /**
-   * A manager is reached at other addresses than before; its seat in the log stays.
-   *
-   * @param host that of the cluster port
-   */
+  /** Records a manager's new addresses. Its raft id stays the same. */
   public static Command<NodeId> moved(
       NodeId manager, String host, String clusterAddr, String raftAddr) {
     return (draft, context) ->

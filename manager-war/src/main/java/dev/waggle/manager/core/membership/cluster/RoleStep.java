@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the leader has to do next so that the voters of the log are those that the state seats.
+ * The leader's next step to make the Raft voters match the managers in the state.
  *
  * <p>The state is the intent: a node's raft id is its claim on a seat, and a demotion or removal
  * takes the claim away in one entry. A new leader finds the rest of the work in the same state, so
- * nothing is forgotten and nothing is done for good in a wrong order:
+ * no step is lost or done out of order:
  *
  * <pre>
  * wanted   observed  raft id
@@ -28,17 +28,17 @@ import java.util.stream.Collectors;
  * </pre>
  */
 public sealed interface RoleStep {
-  /** Remove this voter, which nobody in the state claims. */
+  /** Removes a voter whose raft id no node in the state has. */
   record Evict(String raftId) implements RoleStep {}
 
-  /** The voter to be removed is the leader itself: let another one lead, and remove it. */
+  /** Transfers leadership, because the leader itself must be removed from the voters. */
   record HandOver() implements RoleStep {}
 
-  /** Its voter is gone: the node is a worker now. */
+  /** Makes a node a worker, now that it no longer votes. */
   record Demoted(NodeId node) implements RoleStep {}
 
   /**
-   * The next step; empty if there is nothing to do, or nothing that leaves a majority.
+   * Returns the next step; empty if there is none, or if it would cost the quorum.
    *
    * @param self the leader's own raft id
    */
@@ -77,7 +77,7 @@ public sealed interface RoleStep {
         && node.bookkeeping().raftId().isEmpty();
   }
 
-  /** Those that do not answer first: it costs the others nothing of their majority. */
+  /** Evicts unreachable voters first, since that cannot cost the quorum. */
   private static Optional<RoleStep> eviction(List<String> unclaimed, LogMembers log, String self) {
     return unclaimed.stream()
         .filter(voter -> !voter.equals(self))

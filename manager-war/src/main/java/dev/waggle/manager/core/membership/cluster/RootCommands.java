@@ -23,18 +23,17 @@ public final class RootCommands {
   private RootCommands() {}
 
   /**
-   * An update of the settings, together with the rotation that they ask for, if any: by a
-   * certificate, or by another value of {@code ForceRotate}.
+   * Extends a cluster update with a root CA rotation, if the spec has a signing certificate or a
+   * new value of {@code ForceRotate}.
    *
    * @param read the swarm as it is now
    * @param version that the client read; {@code update} refuses any but the present one
-   * @throws dev.waggle.manager.core.state.decision.RejectedException if the root in them is
-   *     unusable
+   * @throws dev.waggle.manager.core.state.decision.RejectedException if the spec's root is unusable
    */
   public static Command<ClusterId> rotating(
       Command<ClusterId> update, Cluster read, long version, ClusterSpec sent, RootMaker maker) {
     if (read.version().index() != Autolock.meant(read, version)) {
-      // Not thrown: a request that comes again is answered from the state, without this command.
+      // Do not throw: a retried request must reach the leader, which answers it from the state.
       return Command.of(
           ClusterId::new, (draft, context) -> Verdict.refused(Rejection.outOfSequence()));
     }
@@ -55,10 +54,10 @@ public final class RootCommands {
   }
 
   /**
-   * An admission that holds only while certificates are issued as they were when it was signed. A
-   * rotation does not wait for a node that it does not know yet.
+   * Wraps an admission so that it fails if the CA has changed since the certificate was signed. A
+   * rotation does not wait for nodes that are not yet in the state.
    *
-   * @param signer the swarm as it was then
+   * @param signer the cluster object at the time of signing
    */
   public static <R> Command<R> signedBy(Cluster signer, Command<R> admission) {
     String trust = signer.bookkeeping().trust();
@@ -87,7 +86,7 @@ public final class RootCommands {
                   + "; upgrade or remove them"));
     }
 
-    // Nodes that have not followed the rotation before this one still need its bridge.
+    // Nodes that lag behind the previous rotation still need its cross-signed certificate.
     RootRotation rotation =
         next.rotation()
             .withBridgeCertPem(kept.rootRotation().map(RootRotation::bridgeCertPem).orElse(""));
@@ -102,7 +101,7 @@ public final class RootCommands {
     return Verdict.accepted(cluster.id());
   }
 
-  /** A root that the swarm has gets its key, or leaves it to an external CA, without a rotation. */
+  /** Adds or removes (for an external CA) the key of an existing root, without a rotation. */
   private static Cluster.Bookkeeping withKey(Cluster.Bookkeeping kept, RootRotation given) {
     String root = given.caCertPem();
     return kept.withCaKeyPem(root.equals(kept.caCertPem()) ? given.caKeyPem() : kept.caKeyPem())
@@ -115,7 +114,7 @@ public final class RootCommands {
                             : next));
   }
 
-  /** An external CA that names no root would else be asked to sign for the next one. */
+  /** Ties external CAs without a root to the current one, so they never sign for the next. */
   private static ClusterSpec pinned(ClusterSpec spec, String rootPem) {
     return spec.withCaConfig(
         spec.caConfig()
@@ -126,7 +125,7 @@ public final class RootCommands {
                             .map(all -> all.stream().map(one -> one.orFor(rootPem)).toList()))));
   }
 
-  /** A worker that is joining has said nothing yet, and is waited for. A manager might lead. */
+  /** Skips joining workers, which have reported no version yet. Any manager might lead. */
   private static List<Node> older(ClusterState state) {
     return state.nodes().stream()
         .filter(node -> node.role() == Role.MANAGER || !node.hostname().isEmpty())

@@ -4,27 +4,27 @@ import dev.waggle.model.object.Cluster;
 import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.cluster.CaConfig;
 
-/** Port: the cryptography with which a root rotation begins. Runs on the request's thread. */
+/** Creates and validates root CAs for a rotation. Runs on the request's thread. */
 public interface RootMaker {
 
   /**
    * A root to rotate to.
    *
-   * @param rotation without a bridge
-   * @param shown as the API shows it once it is the swarm's
+   * @param rotation has no bridge certificate from an earlier rotation
+   * @param shown the API's {@code TLSInfo} after the rotation
    */
   record NextRoot(Cluster.RootRotation rotation, TlsInfo shown) {}
 
   /**
-   * The root that the settings bring along, or else a new one.
+   * Returns the root given in the settings, or else generates one.
    *
-   * @throws dev.waggle.manager.core.state.decision.RejectedException 400 if what they bring is
+   * @throws dev.waggle.manager.core.state.decision.RejectedException 400 if the given root is
    *     unusable
    */
   NextRoot next(Cluster present, CaConfig asked);
 
   /**
-   * For settings that keep the roots.
+   * Validates settings that start no rotation.
    *
    * @throws dev.waggle.manager.core.state.decision.RejectedException 400 if they leave a root with
    *     neither its key nor an external CA

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Takes a rotation from root A to root B one step further when every node has reported the
- * credentials of the present step. Nodes of two steps in a row accept each other.
+ * credentials of the present step. Nodes at consecutive steps accept each other.
  *
  * <pre>
  * step   a node trusts   and shows
@@ -34,7 +34,7 @@ public final class RootRotator implements Decider {
   public void decide(Draft draft, DecisionContext context) {
     Optional<Cluster> cluster = draft.state().cluster();
     Optional<RootRotation> rotation = cluster.flatMap(c -> c.bookkeeping().rootRotation());
-    // Also by the committed state: a transaction may be cut before the removal of a node.
+    // Check the committed state too: a split transaction may lose the removal of a node.
     if (rotation.isPresent()
         && awaited(cluster.get(), draft.state()).findAny().isEmpty()
         && awaited(cluster.get(), draft.base()).findAny().isEmpty()) {
@@ -42,7 +42,7 @@ public final class RootRotator implements Decider {
     }
   }
 
-  /** For people: the nodes that hold up a rotation, being away or slow; empty if there are none. */
+  /** Returns a warning that names the offline or slow nodes that hold up a rotation, if any. */
   public static Optional<String> warning(ClusterState state, Instant now) {
     return state
         .cluster()

@@ -5,12 +5,12 @@ import dev.waggle.protocol.SecretValue;
 import java.util.List;
 import java.util.Map;
 
-/** Port: the plugins of this host's engine that give secrets their values. Calls block. */
+/** Calls the secret driver plugins of this host's engine. Calls block. */
 public interface SecretDrivers {
-  /** Throws a {@link RejectedException} with Docker's words if the driver cannot be used. */
+  /** Throws a {@link RejectedException} with Docker's message if the driver cannot be used. */
   void require(String driver);
 
-  /** What keeps drivers from working fully, each with its remedy. */
+  /** Returns the problems that affect secret drivers, each with its remedy. */
   default List<String> warnings() {
     return List.of();
   }

@@ -11,11 +11,10 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * New values for settings that Docker does not have; what is not named stays.
+ * A change of Waggle's own cluster settings. Empty components keep their value.
  *
- * @param grace how long a node whose process is silent is waited for while its machine answers; 5 s
- *     to 24 h
- * @param rebalance whether tasks of all services that are safe may move
+ * @param grace how long to wait for a silent agent whose machine is alive; 5 s to 24 h
+ * @param rebalance whether to rebalance all services whose tasks are safe to move
  * @param cleanup whether nodes remove unused images that they have pulled
  * @param cleanupAfter how long such an image must have been unused; at least a minute
  * @param ipv6 whether published ports answer on IPv6
@@ -31,7 +30,7 @@ public record SettingsChange(
   private static final Duration SOONEST_CLEANUP = Duration.ofMinutes(1);
 
   /**
-   * Makes the change; answers the settings that hold now.
+   * Returns the command that applies the change and yields the new settings.
    *
    * @throws RejectedException 400 when nothing is named or a value is out of its range
    */
@@ -56,8 +55,7 @@ public record SettingsChange(
               if (refusal.isPresent()) {
                 return Verdict.refused(refusal.get());
               }
-              // A manager that once ran an older version may have lost IPv6 while the others have
-              // it.
+              // Always rewrite IPv6: a manager that ran an older version may have dropped it.
               if (!after.equals(before) || ipv6.isPresent()) {
                 Cluster raised = draft.state().cluster().orElseThrow();
                 draft.put(

@@ -6,9 +6,8 @@ import dev.waggle.model.api.SwarmJoinRequest;
 import dev.waggle.model.id.NodeId;
 
 /**
- * Port to the one place that opens and closes this node's part in a swarm. Every call blocks until
- * it is done or refused; refusals are {@link
- * dev.waggle.manager.core.state.decision.RejectedException}.
+ * Changes this node's swarm membership. Every call blocks until it is done or refused; refusals are
+ * {@link dev.waggle.manager.core.state.decision.RejectedException}.
  */
 public interface SwarmMembership {
   /** The join goes on in the background. */
@@ -18,7 +17,7 @@ public interface SwarmMembership {
               + " the background. Use the \"docker info\" command to see the current swarm status"
               + " of your node.");
 
-  /** What this node is now. Never blocks. */
+  /** Returns this node's swarm status. Never blocks. */
   LocalSwarm local();
 
   /** Makes a new swarm with this node as its only manager; returns when it leads. */
@@ -30,15 +29,15 @@ public interface SwarmMembership {
    */
   void join(SwarmJoinRequest request);
 
-  /** Leaves: stops the tasks of this node and wipes its part of the swarm. */
+  /** Leaves the swarm: stops this node's tasks and deletes its swarm data. */
   void leave(boolean force);
 
-  /** Opens a locked manager with the key as it was typed. Does not wait for a leader. */
+  /** Unlocks this manager with the key as the user typed it. Does not wait for a leader. */
   void unlock(String key);
 
-  /** Returns when this manager's disk has followed what its state says of autolock. */
+  /** Waits until the swarm's autolock setting has been applied to this manager's disk. */
   void awaitSealed();
 
-  /** A response with this unlock key is on its way: the keys from before it stop working soon. */
+  /** Records that this unlock key is being sent to a client. Earlier keys soon stop working. */
   void handedOut(String key);
 }

@@ -13,7 +13,7 @@ public final class UnlockKeys {
   private UnlockKeys() {}
 
   /**
-   * @param ids random ones in base 36; three of them have 380 bits, of which the last 256 are taken
+   * @param ids random base-36 ids; the key is the low 256 of the 380 bits of three ids
    */
   public static String fresh(Supplier<String> ids) {
     String digits = ids.get() + ids.get() + ids.get();
@@ -34,8 +34,8 @@ public final class UnlockKeys {
   }
 
   /**
-   * The bytes of a key, however many; empty if the text has not the form. The docker command sends
-   * the end of the line with it.
+   * Decodes a key without checking its length; empty if it is malformed. Strips whitespace, because
+   * the Docker CLI sends the trailing newline.
    */
   public static Optional<byte[]> parse(String typed) {
     String text = typed.strip();

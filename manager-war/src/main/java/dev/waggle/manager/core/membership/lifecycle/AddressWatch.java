@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Keeps the advertised address current when the machine's addresses change. One of several managers
- * moves only after the leader has reached it at the new address and stored that. After a power cut
- * no machine may have its address yet, and the managers would never find each other.
+ * Keeps the advertised address current when the machine's addresses change. A manager with peers
+ * switches only after the leader has reached and stored its new address. Otherwise all managers
+ * could switch after a power cut, before their addresses are up, and lose each other.
  */
 final class AddressWatch implements Flows.Watch {
   private static final Duration PERIOD = Duration.ofSeconds(5);
@@ -43,8 +43,8 @@ final class AddressWatch implements Flows.Watch {
   }
 
   /**
-   * A node starts where it was, whatever the machine has. It only notes that an address which an
-   * older version has stored is the machine's own.
+   * A node always starts with its stored addresses, even if the machine's have changed. This only
+   * records that an address stored by an older version is local.
    */
   static Flow atStart(LocalNode node) {
     NodeIdentity self = node.self();
@@ -82,7 +82,7 @@ final class AddressWatch implements Flows.Watch {
         && !node.facts().isLocked();
   }
 
-  /** Nothing moves before two polls in a row have found the same. */
+  /** Switches addresses only after two consecutive polls agree. */
   private Flow compare(Whereabouts machine) {
     NodeIdentity self = node.self();
     Listeners fitting = machine.fitting();
@@ -100,7 +100,7 @@ final class AddressWatch implements Flows.Watch {
     if (isFree(self)) {
       return move(fitting);
     }
-    // Nobody could check the leader's new address, and the old one still works.
+    // The leader keeps an old address that still works, since no node could verify its new one.
     return node.facts().leads() && !machine.gone()
         ? warned
         : warned.then(() -> report(fitting, () -> mayMove() ? move(fitting) : flow()));

@@ -13,11 +13,11 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What init, join and leave wait for at their end. The agent tells it only by its files. */
+/** Waits for the agent at the end of init, join and leave, by polling the agent's files. */
 final class AgentWaits {
   private static final Duration POLL = Duration.ofMillis(25);
 
-  /** Three default grace periods. An engine that is down must not hold up the answer for longer. */
+  /** Three default stop grace periods. A dead engine must not delay the response any longer. */
   private static final Duration CLEAN_UP = Duration.ofSeconds(30);
 
   private AgentWaits() {}
@@ -37,7 +37,7 @@ final class AgentWaits {
             });
   }
 
-  /** Whoever stops the node after this leaves nothing behind. */
+  /** Waits until tasks and networks are removed, so that stopping the node leaves nothing. */
   static Flow cleanHost(LocalNode node) {
     return cleanHost(node, node.after(CLEAN_UP));
   }

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** How far a {@link Flow} has come, and what it waits for. */
+/** The execution state of a {@link Flow}: its remaining steps, and what it waits for. */
 final class Cursor {
   private final Supplier<Flow> beginning;
   private final Deque<Flow.Op> left = new ArrayDeque<>();
@@ -22,7 +22,7 @@ final class Cursor {
     rewind();
   }
 
-  /** Forgets all that it has done and waits for. */
+  /** Restarts the flow from its beginning. */
   void rewind() {
     left.clear();
     left.add(new Flow.Then(beginning));
@@ -31,7 +31,7 @@ final class Cursor {
     dueNanos = 0;
   }
 
-  /** Those steps come next. */
+  /** Inserts the flow's steps before the remaining ones. */
   void insert(Flow flow) {
     for (int i = flow.ops().size() - 1; i >= 0; i--) {
       left.addFirst(flow.ops().get(i));
@@ -42,7 +42,7 @@ final class Cursor {
     return Optional.ofNullable(left.pollFirst());
   }
 
-  /** When it can go on; never while it waits for a job. */
+  /** Returns when the flow can continue; {@link Long#MAX_VALUE} while it waits for a job. */
   long dueNanos() {
     return job.isPresent() ? Long.MAX_VALUE : dueNanos;
   }
@@ -70,7 +70,7 @@ final class Cursor {
     asked = Optional.empty();
   }
 
-  /** Skips to the flow's next handler, or else to that one. */
+  /** Skips to the flow's next failure handler, or to {@code otherwise} if it has none. */
   void failed(RuntimeException cause, Function<RuntimeException, Flow> otherwise) {
     job = OptionalLong.empty();
     asked = Optional.empty();
@@ -82,7 +82,7 @@ final class Cursor {
     left.addFirst(new Flow.Then(() -> handler.apply(cause)));
   }
 
-  /** Empty if it has no client, or has answered. */
+  /** Returns the reply to the flow's client; empty if no client is waiting. */
   Optional<NodeEffect> reply(Optional<RuntimeException> failure) {
     OptionalLong waiting = client;
     client = OptionalLong.empty();

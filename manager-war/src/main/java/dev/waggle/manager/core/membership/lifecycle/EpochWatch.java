@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds out whether the swarm was recreated without this manager. It asks the managers that Raft
- * does not reach: before the log opens, and every few seconds after that. {@link EpochRule} judges.
+ * does not reach: before the log opens, and every few seconds after that. See {@link EpochRule}.
  */
 final class EpochWatch implements Flows.Watch {
   private static final Duration PERIOD = Duration.ofSeconds(5);
@@ -52,7 +52,7 @@ final class EpochWatch implements Flows.Watch {
     if (node.facts().log().isEmpty()) {
       return flow().show(Notice.SPLIT, Optional.empty());
     }
-    // The open log keeps the survey for its advice.
+    // The survey is stored as a side effect, for the advice on a missing leader.
     return (node.facts().hasLeader()
             ? flow()
             : flow().ask(new SurveyManagers(node.self()), found -> flow()))
@@ -70,7 +70,7 @@ final class EpochWatch implements Flows.Watch {
     return flow().run(new StopLog()).enter(new Superseded(why));
   }
 
-  /** Continues with why this manager must take no part in its log; empty if nobody says so. */
+  /** Queries the unreachable managers, and passes on why this one is superseded, if it is. */
   static Flow verdict(LocalNode node, Function<Optional<String>, Flow> then) {
     Optional<OpenLog> log = node.facts().log();
     List<ManagerAddress> unreached =
@@ -121,7 +121,7 @@ final class EpochWatch implements Flows.Watch {
     return new EpochRule(node.self().epoch(), node.self().notOurs(), node.leader());
   }
 
-  /** Also those of an earlier epoch, which have no seat in this one. */
+  /** Returns the other managers, including those that lost their seat in an earlier epoch. */
   static List<ManagerAddress> others(LocalNode node) {
     NodeIdentity self = node.self();
     List<ManagerAddress> unseated = node.facts().applied().map(Roster::unseated).orElse(List.of());

@@ -45,7 +45,7 @@ record Flow(List<Flow.Op> ops) {
 
   record Log(NodeEffect.Log line) implements Op {}
 
-  /** Does nothing. */
+  /** Returns the empty flow. */
   static Flow flow() {
     return EMPTY;
   }
@@ -84,12 +84,12 @@ record Flow(List<Flow.Op> ops) {
     return with(new Pause(time));
   }
 
-  /** Continues with what is decided when the steps so far are done. */
+  /** Appends a flow that is built lazily, once the preceding steps are done. */
   Flow then(Supplier<Flow> rest) {
     return with(new Then(rest));
   }
 
-  /** Continues by whether all steps so far have succeeded. A failure skips the steps after it. */
+  /** Branches on the success of the preceding steps. A failure skips the steps up to here. */
   Flow branch(Supplier<Flow> succeeded, Function<RuntimeException, Flow> failed) {
     return with(new Branch(succeeded, failed));
   }

@@ -25,14 +25,14 @@ import java.util.stream.Stream;
  *   <li>While an action runs nothing is decided, and afterwards its flow goes first.
  *   <li>The flow that has entered the state owns it. Another flow that enters a state ends it.
  *   <li>In a transient state only the owner runs. A flow may also ask to run {@link Flow#alone}.
- *   <li>When node id, epoch or raft id change, all watches start over. So no answer meets another
- *       membership than the one that has asked.
+ *   <li>When node id, epoch or raft id change, all watches start over. So the answer to a query is
+ *       never applied to a different membership.
  * </ol>
  */
 final class Flows {
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(1);
 
-  /** A watch that is woken again and again lets the other flows run in between. */
+  /** A pause that keeps a constantly woken watch from starving the other flows. */
   private static final Duration YIELD = Duration.ofMillis(1);
 
   private static final Rejection OVERTAKEN =
@@ -49,7 +49,7 @@ final class Flows {
   private Optional<Cursor> alone = Optional.empty();
   private long jobs;
 
-  /** A check that repeats for the life of the process. */
+  /** A periodic check that runs as long as the process. */
   interface Watch {
     Flow poll();
 
@@ -76,7 +76,7 @@ final class Flows {
     requests.add(new Cursor(flow, OptionalLong.of(client)));
   }
 
-  /** It polls as soon as it may, and once more if it is polling now. */
+  /** Polls the watch as soon as possible, or once more if it is polling now. */
   void wake(Watch watch) {
     Cursor cursor = Objects.requireNonNull(watches.get(watch));
     cursor.pauseUntil(0);
@@ -100,7 +100,7 @@ final class Flows {
         .findFirst();
   }
 
-  /** Those that may take a step when they are due, the most urgent first. */
+  /** Returns the flows that are allowed to run, the most urgent first. */
   private List<Cursor> admitted() {
     Optional<Cursor> only = acting.or(() -> alone);
     if (only.isPresent()) {
@@ -244,7 +244,7 @@ final class Flows {
         });
   }
 
-  /** Only the owner's failure changes the state. */
+  /** An unhandled failure changes the node's state only if the flow owns that state. */
   private void failed(Cursor cursor, RuntimeException cause) {
     cursor.failed(
         cause,

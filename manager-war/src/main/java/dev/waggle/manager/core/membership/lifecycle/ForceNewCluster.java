@@ -47,11 +47,11 @@ import java.util.stream.Stream;
 final class ForceNewCluster {
   private ForceNewCluster() {}
 
-  /** The node stays what it is while it asks the others, so a refusal changes nothing. */
+  /** Queries the other managers before changing any state, so a refusal changes nothing. */
   static Flow begin(LocalNode node, NodeRequest.Force request) {
     Preconditions.of(node).requireMayForce();
     return flow()
-        .alone() // a retry of the log in between would outdate the answers
+        .alone() // reopening the log in between would outdate the answers
         .ask(new Epochs(EpochWatch.others(node), true), told -> requireNoneBetter(node, told))
         .ask(new LockedManagers(node.self().otherManagers(), true), ForceNewCluster::requireNone)
         .ask(
@@ -75,7 +75,7 @@ final class ForceNewCluster {
     return refuseIf(EpochRule.forbidByLocked(locked.keySet()).map(Rejection::failedPrecondition));
   }
 
-  /** The others may have the damaged entry, so the operator must give it up by its name. */
+  /** Other managers may have the damaged entry, so discarding it requires --accept-cut. */
   private static Flow requireWholeLog(LocalNode node) {
     String damaged = "The last entry in this manager's Raft log is damaged: nothing was changed. ";
     return refuseIf(
@@ -104,7 +104,7 @@ final class ForceNewCluster {
         .withSeat(seat.withVoters(List.of(new RaftSeat.Voter(seat.raftId(), listeners.raft()))));
   }
 
-  /** Without a leader this node's agent could not report a later epoch that it has followed. */
+  /** Also reads the agent's fence: without a leader, the agent cannot report a later epoch. */
   private static Epoch nextEpoch(LocalNode node, AgentReport agent) {
     NodeIdentity self = node.self();
     NodeFacts facts = node.facts();
@@ -134,13 +134,13 @@ final class ForceNewCluster {
         .run(new Save(next))
         .branch(
             () -> flow().mark(Step.EPOCH_KEPT).then(() -> carryOut(node)),
-            // A full disk gets back the room that the copy took.
+            // Delete the copy, in case it has filled the disk.
             failure ->
                 (node.self().stage() == Stage.FORCING ? flow() : flow().run(new DropLogCopy()))
                     .then(() -> undone(node, failure)));
   }
 
-  /** After a kill each step is repeated. */
+  /** Resumes after a crash by repeating all steps. */
   static Flow resume(LocalNode node) {
     return flow()
         .enter(new Forcing())
@@ -149,7 +149,7 @@ final class ForceNewCluster {
         .then(() -> node.state() instanceof Manager ? flow() : NodeStart.resume(node));
   }
 
-  /** The cluster port opens last: once others may have heard of the epoch, there is no way back. */
+  /** Opens the cluster port last: once other nodes have seen the epoch, it cannot be undone. */
   private static Flow carryOut(LocalNode node) {
     NodeIdentity self = node.self();
     Command<NodeId> first =
@@ -177,7 +177,7 @@ final class ForceNewCluster {
                     .then(() -> undone(node, failure)));
   }
 
-  /** Without a copy to go back to, the node fails and forces again. */
+  /** If the rollback had no copy of the log, the node fails and later forces again. */
   private static Flow undone(LocalNode node, RuntimeException failure) {
     return node.self().stage() == Stage.FORCING
         ? flow().fail(failure)
@@ -187,7 +187,7 @@ final class ForceNewCluster {
             .refuse(failure);
   }
 
-  /** A swarm that had autolock keeps it, and its key. A failure here leaves the new epoch alone. */
+  /** Enables autolock if requested, keeping an existing key. A failure keeps the new epoch. */
   private static Flow lock(LocalNode node, NodeRequest.Force request) {
     return flow()
         .then(() -> request.autolock().map(on -> SoleLeadership.decide(node, on)).orElse(flow()))

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows what the agent has heard, and reopens a log that has stopped on a full disk. */
+/** Publishes the agent's reports in the status, and reopens a log stopped by a full disk. */
 final class HostWatch implements Flows.Watch {
   private static final Duration PERIOD = Duration.ofSeconds(5);
   private static final String UNLISTED =

@@ -14,7 +14,7 @@ public sealed interface JoinAnswer {
       implements JoinAnswer {}
 
   /**
-   * @param reached whether these are a manager's words
+   * @param reached whether {@code why} is a manager's response, not a connection error
    */
   record Unanswered(String why, boolean reached) implements JoinAnswer {}
 }

@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 /**
- * Makes a voter of a manager that has its certificate: it copies the log as a learner, then asks
- * the leader for its seat. It retries until it votes, or is no manager any more.
+ * Makes a newly certified manager a voter: it copies the log as a learner, then asks the leader for
+ * its seat. It retries until it votes, or is no manager any more.
  */
 final class LearnerPromotion {
   static final String STUCK =
@@ -26,10 +26,10 @@ final class LearnerPromotion {
 
   private static final Duration RETRY = Duration.ofMillis(300);
 
-  /** Opening holds up all else, and the node may need a renewal first. */
+  /** A longer pause, since opening the log blocks other flows, such as a needed renewal. */
   private static final Duration REOPEN = Duration.ofSeconds(3);
 
-  /** While the log is being copied: such a poll asks nobody and writes nothing. */
+  /** The poll interval while the log is being copied. The check needs no I/O. */
   private static final Duration POLL = Duration.ofMillis(25);
 
   private LearnerPromotion() {}
@@ -71,7 +71,7 @@ final class LearnerPromotion {
     return flow().mark(Step.SEAT_TAKEN).then(() -> NodeStart.settle(node)).enter(new Manager());
   }
 
-  /** On disk before the leader is asked: from then on a missing log counts as damaged. */
+  /** Saved before the leader is asked, because from then on a missing log counts as damage. */
   private static NodeIdentity amongVoters(NodeIdentity self) {
     RaftSeat seat = self.seat().orElseThrow();
     RaftSeat.Voter own = new RaftSeat.Voter(seat.raftId(), self.listeners().raft());

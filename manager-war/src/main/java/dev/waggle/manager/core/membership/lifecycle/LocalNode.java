@@ -8,7 +8,7 @@ import dev.waggle.manager.core.membership.lifecycle.LocalNodeState.Worker;
 import dev.waggle.protocol.NodeIdentity;
 import java.time.Duration;
 
-/** What all flows read: the facts, the status, and the little that outlasts a state. */
+/** The context shared by all flows: facts, status, and counters that span several states. */
 final class LocalNode {
   /** Longer than any election takes. */
   private static final Duration ELECTION = Duration.ofMinutes(1);
@@ -46,12 +46,12 @@ final class LocalNode {
     status = next;
   }
 
-  /** How often it has failed since it last worked. */
+  /** Returns the number of consecutive failures. */
   int failures() {
     return failures;
   }
 
-  /** The identity on disk, for a flow that knows that there is one. */
+  /** Returns the identity on disk, which must exist. */
   NodeIdentity self() {
     return facts.identity().orElseThrow();
   }
@@ -64,7 +64,7 @@ final class LocalNode {
     return facts.nanos() >= nanos;
   }
 
-  /** Notes that there is a leader, so it must be called every few seconds. */
+  /** Also records when a leader was last seen, so it must be called every few seconds. */
   EpochRule.Leader leader() {
     if (facts.hasLeader()) {
       leaderExpectedUntil = after(ELECTION);

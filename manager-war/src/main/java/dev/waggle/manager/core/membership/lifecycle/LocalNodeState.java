@@ -4,9 +4,9 @@ import dev.waggle.protocol.NodeIdentity;
 import java.util.Optional;
 
 /**
- * What this node is. {@code docs/design/node-lifecycle.md} has the table of transitions, and the
- * simulation fails on one that is not in it. Nothing of this is stored: each start derives it from
- * the identity on disk.
+ * The node's lifecycle state. {@code docs/design/node-lifecycle.md} has the table of transitions,
+ * and the simulation fails on one that is not in it. Nothing of this is stored: each start derives
+ * it from the identity on disk.
  */
 public sealed interface LocalNodeState {
 
@@ -23,11 +23,7 @@ public sealed interface LocalNodeState {
   /** In no swarm. */
   record Inactive() implements LocalNodeState {}
 
-  /**
-   * Opens what the disk holds.
-   *
-   * @param error of the last attempt
-   */
+  /** Resumes the membership stored on disk. {@code error} is that of the last attempt. */
   record Starting(String error) implements Transient {}
 
   /** Writes the first state of a new or restored swarm. */
@@ -36,7 +32,7 @@ public sealed interface LocalNodeState {
   /**
    * Asks a manager for its first certificate.
    *
-   * @param last why the last attempt decided nothing
+   * @param last why the last attempt was neither granted nor refused
    */
   record Joining(PendingJoin join, Optional<JoinAnswer.Unanswered> last)
       implements LocalNodeState {}
@@ -59,7 +55,7 @@ public sealed interface LocalNodeState {
   /** A manager whose log is damaged, and that asks the leader for a new raft id. */
   record Recovering(String error) implements LocalNodeState {}
 
-  /** Begins a new epoch from its own log. It may still undo that, so it accepts no write. */
+  /** Runs --force-new-cluster. That may still be rolled back, so no write is accepted. */
   record Forcing() implements Transient {}
 
   /** A manager that was removed, or whose swarm was recreated without it. Its log is closed. */
@@ -68,6 +64,6 @@ public sealed interface LocalNodeState {
   /** Gives up its vote, and deletes its membership. */
   record Leaving() implements Transient {}
 
-  /** Nothing is open. It starts again after a backoff if its disk holds a membership. */
+  /** Ports and log are closed. The node restarts after a backoff if it has a membership. */
   record Failed(String error) implements LocalNodeState {}
 }

@@ -24,9 +24,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * All that the lifecycle publishes. {@code docker info}, the health checks and the gate read it.
+ * The node's published status. {@code docker info}, the health checks and the gate read it.
  *
- * @param sinceNanos when it entered a state of this kind
+ * @param sinceNanos when the node entered a state of this kind
  * @param identity as it is on disk
  * @param managers as the agent knows them; empty before its first session
  */
@@ -39,7 +39,7 @@ public record LocalStatus(
 
   private static final Duration SUSPICIOUS = Duration.ofSeconds(30);
 
-  /** What a watch has found. It changes no state. */
+  /** A problem found by a periodic check. It does not change the node's state. */
   public enum Notice {
     REMOVED(Level.ERROR),
     EXPIRED(Level.ERROR),
@@ -67,12 +67,12 @@ public record LocalStatus(
     return new LocalStatus(next, since, identity, managers, notices);
   }
 
-  /** How many times longer it has been in this state than an election or a busy machine explain. */
+  /** Returns the time in this state, in multiples of the longest normal delay. */
   long overdue(NodeFacts facts) {
     return (facts.nanos() - sinceNanos) / SUSPICIOUS.toNanos();
   }
 
-  /** What was found ends with the membership. */
+  /** Sets the identity. Without one, the managers and notices are cleared. */
   LocalStatus as(Optional<NodeIdentity> next) {
     return next.isPresent()
         ? new LocalStatus(state, sinceNanos, next, managers, notices)
@@ -99,7 +99,7 @@ public record LocalStatus(
         self -> List.of(self.nodeId(), self.epoch(), self.seat().map(RaftSeat::raftId)));
   }
 
-  /** An error or a warning is logged once, however often it is found. */
+  /** Returns log lines for the errors and warnings that are new, so each is logged once. */
   List<NodeEffect> newsSince(LocalStatus before) {
     List<NodeEffect> lines = new ArrayList<>();
     if (!state.error().isEmpty() && !state.error().equals(before.state.error())) {
@@ -122,7 +122,7 @@ public record LocalStatus(
     return opens && identity.flatMap(NodeIdentity::seat).isPresent() && !facts.isLocked();
   }
 
-  /** Empty if there is none. */
+  /** Returns the node's most important error, or an empty string. */
   public String error(NodeFacts facts) {
     return Optional.ofNullable(notices.get(Notice.REMOVED))
         .or(() -> Optional.of(state.error()).filter(text -> !text.isEmpty()))
@@ -130,7 +130,7 @@ public record LocalStatus(
         .orElseGet(() -> notices.getOrDefault(Notice.EXPIRED, ""));
   }
 
-  /** As {@code docker info} shows it. Any thread may call it. */
+  /** Returns the status as {@code docker info} shows it. Any thread may call it. */
   public LocalSwarm describe(NodeFacts facts) {
     if (facts.isLocked()) {
       return LocalSwarm.locked(identity.map(self -> host(self.listeners().advertise())).orElse(""));
@@ -149,7 +149,7 @@ public record LocalStatus(
         settled && (!manager || log.isPresent())
             ? LocalSwarm.State.ACTIVE
             : LocalSwarm.State.PENDING;
-    // Without a leader nobody could refuse it for having been demoted.
+    // A demoted manager stops serving requests only while there is a leader to confirm that.
     boolean canBeAsked =
         log.filter(
                 open -> !open.hasLeader() || !FormerManagers.include(open.state(), self.nodeId()))

@@ -35,7 +35,7 @@ final class LogRecovery {
               .formatted(what, node.facts().directory()),
           damage);
     }
-    // The cluster port stays open, so that the others do not take this manager for off.
+    // Keep the cluster port open, so that the other managers do not consider this one offline.
     return flow().enter(new Recovering(what)).run(new SetLogAside()).then(() -> ask(node, what));
   }
 

@@ -47,7 +47,7 @@ public sealed interface NodeAction {
 
   record DropLogCopy() implements NodeAction {}
 
-  /** Fails if that is not the unlock key. */
+  /** Decrypts the node's keys. Fails if the unlock key is wrong. */
   record OpenKeys(String key) implements NodeAction {
     @Override
     public String toString() {
@@ -61,7 +61,7 @@ public sealed interface NodeAction {
   /** Listens on both ports with a random greeting, by which the leader checks the addresses. */
   record GreetAsJoining(PendingJoin join) implements NodeAction {}
 
-  /** Tells whoever connects that this manager is locked. A failure is a warning. */
+  /** Listens with a greeting that reports this manager as locked. A failure is a warning. */
   record GreetAsLocked(NodeIdentity identity) implements NodeAction {}
 
   record OpenClusterPort(NodeIdentity identity) implements NodeAction {}
@@ -81,12 +81,12 @@ public sealed interface NodeAction {
    */
   record Close(boolean staysManager) implements NodeAction {}
 
-  /** What a start may make of the log on disk. */
+  /** How to open the log on disk. */
   enum LogStart {
     /** This raft id may have voted, so a missing log is a damaged one. */
     EXISTING,
     EXISTING_OR_EMPTY,
-    /** As the only voter of a new group. */
+    /** Opens the log as the only voter of a new group. */
     FORCED
   }
 }

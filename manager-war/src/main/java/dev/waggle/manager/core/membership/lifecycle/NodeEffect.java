@@ -6,14 +6,14 @@ import java.util.Optional;
 /** What the {@link NodeStepper} asks of its driver, in order. */
 public sealed interface NodeEffect {
 
-  /** From now on the node shows this. */
+  /** Publishes the node's new status. */
   record Publish(LocalStatus status) implements NodeEffect {}
 
   record Perform(long job, NodeAction action) implements NodeEffect {}
 
   record Send(long job, NodeQuery<?> query) implements NodeEffect {}
 
-  /** Nobody waits for that query any more. */
+  /** Cancels a query whose answer is no longer needed. */
   record Cancel(long job) implements NodeEffect {}
 
   record Reply(long client, Optional<RuntimeException> failure) implements NodeEffect {}

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-/** What the {@link NodeStepper} is told. */
+/** An input of the {@link NodeStepper}. */
 public sealed interface NodeEvent {
 
   /** The process has started, or the stepper's deadline has come. */
@@ -14,6 +14,6 @@ public sealed interface NodeEvent {
   /** An action is done, or a query is answered. */
   record Completed(long job, Object answer) implements NodeEvent {}
 
-  /** An action or a query has failed. The message is for people. */
+  /** An action or a query has failed. The message is shown to the operator. */
   record JobFailed(long job, RuntimeException cause) implements NodeEvent {}
 }

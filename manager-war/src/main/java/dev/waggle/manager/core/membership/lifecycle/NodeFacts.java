@@ -6,7 +6,7 @@ import dev.waggle.protocol.NodeIdentity;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What the lifecycle may read without waiting: all of it is in memory. */
+/** The inputs that the lifecycle can read without blocking. All of them are in memory. */
 public interface NodeFacts {
 
   /** A monotonic clock that starts near zero. */
@@ -14,16 +14,16 @@ public interface NodeFacts {
 
   Instant wallClock();
 
-  /** Uniform in [0, 1). */
+  /** Returns a random number, uniform in [0, 1). */
   double chance();
 
-  /** An epoch that no other manager can have begun by chance. */
+  /** Returns an epoch with this number and a random nonce that makes it unique. */
   Epoch freshEpoch(long count);
 
   /** The data directory, for messages. */
   String directory();
 
-  /** As it is on disk. */
+  /** Returns the identity as it is stored on disk. */
   Optional<NodeIdentity> identity();
 
   /** The error of a node whose identity is damaged beyond repair. */
@@ -33,7 +33,7 @@ public interface NodeFacts {
 
   boolean isLocked();
 
-  /** Empty while it is closed. */
+  /** Returns the Raft log; empty while it is closed. */
   Optional<OpenLog> log();
 
   default boolean leads() {

@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A question to other managers, to this machine or to its agent. Several may be in flight, and each
- * ends within a bounded time. The answer is dropped if the node has moved on meanwhile.
+ * A request from the lifecycle to other managers, to this machine or to its agent. Several may be
+ * in flight, and each ends within a bounded time. The answer is dropped if its flow was cancelled.
  *
- * @param <A> the answer
+ * @param <A> the answer's type
  */
 public sealed interface NodeQuery<A> {
 
@@ -41,40 +41,40 @@ public sealed interface NodeQuery<A> {
   /** Fails with a {@code RejectedException} if the join is refused for good. */
   record AskToJoin(PendingJoin join, Duration timeout) implements NodeQuery<JoinAnswer> {}
 
-  /** Whether the leader has made this node a voter. */
+  /** Asks the leader to make this node a voter. The answer says whether it did. */
   record TakeSeat(NodeIdentity self) implements NodeQuery<Boolean> {
-    /** A leave that overtook it would leave a voter behind that never answers. */
+    /** A concurrent leave could finish first, and leave a dead voter behind. */
     @Override
     public boolean holdsRequests() {
       return true;
     }
   }
 
-  /** Whether this node is no voter any more. */
+  /** Asks the leader to remove this node from the voters. The answer says whether it did. */
   record LeaveSeat(NodeIdentity self) implements NodeQuery<Boolean> {}
 
-  /** A new raft id in place of the one whose log is lost; empty if no leader grants one now. */
+  /** Requests a new raft id after the log was lost; empty if no leader grants one now. */
   record NewSeat(NodeIdentity self) implements NodeQuery<Optional<RaftSeat>> {}
 
-  /** Whether the leader has reached this manager there, and has stored the addresses. */
+  /** Reports new addresses. The answer says whether the leader has verified and stored them. */
   record ReportAddresses(NodeIdentity self, Listeners listeners) implements NodeQuery<Boolean> {}
 
-  /** Submits a command to this node's own log, also while it is forcing. */
+  /** Submits a command to this node's own log, even during --force-new-cluster. */
   record Submit(Command<?> command) implements NodeQuery<Boolean> {}
 
   /**
-   * The epochs of those managers that answer.
+   * Queries the managers for their epochs. Those that do not answer are omitted.
    *
-   * @param patiently silence gives up a manager's data, so outlast lost packets and a busy machine
+   * @param patiently use a long timeout, because forcing discards a silent manager's data
    */
   record Epochs(List<ManagerAddress> managers, boolean patiently)
       implements NodeQuery<Map<ManagerAddress, ManagerLife>> {}
 
-  /** Those that say that they are locked, with their epochs. That is not authenticated. */
+  /** Finds the managers that report being locked, with their epochs. Not authenticated. */
   record LockedManagers(List<ManagerAddress> managers, boolean patiently)
       implements NodeQuery<Map<ManagerAddress, Optional<Epoch>>> {}
 
-  /** How all managers are found, for the advice of one without a leader. */
+  /** Collects the condition of all managers, for the advice on a missing leader. */
   record SurveyManagers(NodeIdentity self) implements NodeQuery<List<Leaderless.Voter>> {}
 
   record HeldCertificate() implements NodeQuery<Validity> {}
@@ -82,11 +82,11 @@ public sealed interface NodeQuery<A> {
   /** The key for the next certificate: the present one, or a new one. */
   record NextKey(boolean same) implements NodeQuery<SigningRequest> {}
 
-  /** Empty if that manager gives none. */
+  /** Asks a manager for the next certificate; empty if it grants none. */
   record NextCertificate(ManagerAddress manager, NodeIdentity self, SigningRequest key)
       implements NodeQuery<Optional<Issued>> {}
 
-  /** Whether that manager accepts a connection with these. */
+  /** Tests whether the manager accepts a connection with the new credentials. */
   record TryCertificate(ManagerAddress manager, NodeCredentials next)
       implements NodeQuery<Boolean> {}
 
@@ -95,7 +95,7 @@ public sealed interface NodeQuery<A> {
   /** Whether to reopen a log that has stopped for lack of space. */
   record CheckDisk() implements NodeQuery<Boolean> {}
 
-  /** The highest fence that the agent has taken, in whichever swarm. */
+  /** Reads the highest fence that the agent has accepted. It may be another swarm's. */
   record AgentFence() implements NodeQuery<Optional<Fence>> {}
 
   record AgentRole() implements NodeQuery<Optional<RoleHint>> {}
@@ -113,7 +113,7 @@ public sealed interface NodeQuery<A> {
     }
   }
 
-  /** A certificate that fits its key and its root. */
+  /** A new certificate that was verified against its key and its root. */
   record Issued(RenewGrant grant, NodeCredentials credentials, Validity validity) {}
 
   /**
@@ -123,17 +123,17 @@ public sealed interface NodeQuery<A> {
   record Whereabouts(Listeners fitting, boolean gone) {}
 
   /**
-   * What the leader has last told the agent.
+   * The role that the leader last sent to the agent.
    *
-   * @param trust the mark of the credentials to fetch, in a root rotation
-   * @param stamp changes each time that the agent is told
+   * @param trust during a root rotation, identifies the CA configuration to renew to
+   * @param stamp changes with each such message
    */
   record RoleHint(Role role, Optional<String> trust, String stamp) {}
 
   /**
-   * What the agent has heard of its node.
+   * What the agent has learned from the managers about its node.
    *
-   * @param managers the current ones; a worker's identity has only those of its last renewal
+   * @param managers the current managers; a worker's identity has only those of its last renewal
    * @param restored a restored manager that the node is about to follow
    * @param refused the epochs of the restores that the node has refused
    * @param unlisted whether a manager has refused the node's key

@@ -36,10 +36,10 @@ public sealed interface NodeRequest {
 
   record Leave(boolean force) implements NodeRequest {}
 
-  /** Answered when the keys are open, before the log is. */
+  /** Answered when the keys are decrypted, before the log is opened. */
   record Unlock(OpenKeys key) implements NodeRequest {}
 
-  /** Answered when the keys on disk follow the state's autolock setting, or cannot. */
+  /** Applies the autolock setting to the keys on disk. A failure only becomes a warning. */
   record Seal() implements NodeRequest {}
 
   /** {@code waggle rejoin --back}. Refused if the identity is no longer the expected one. */

@@ -27,7 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** From what the disk holds to a state: at a start, after an unlock, and after a failure. */
+/** Derives the node's state from its disk: at a start, after an unlock, and after a failure. */
 final class NodeStart {
   private static final Duration RETRY = Duration.ofSeconds(5);
   private static final List<Integer> BACKOFF_SECONDS = List.of(5, 5, 10, 20, 20, 20, 40, 60);
@@ -51,7 +51,7 @@ final class NodeStart {
     return flow().run(key).enter(new Starting("")).reply().then(() -> resume(node));
   }
 
-  /** The error stays until the node works. */
+  /** Restarts the node's membership. The last error stays visible until the start succeeds. */
   static Flow again(LocalNode node) {
     String error = node.facts().log().flatMap(OpenLog::failure).orElse(node.state().error());
     return flow().enter(new Starting(error)).then(() -> resume(node));
@@ -84,7 +84,7 @@ final class NodeStart {
     } else if (self.seat().isEmpty() || self.stage() != Stage.MEMBER) {
       return certified(node);
     }
-    // Two managers of an earlier epoch would be a quorum, so ask before the log opens.
+    // Check before the log opens: two managers of an earlier epoch could form a quorum.
     return EpochWatch.verdict(
         node,
         superseded ->
@@ -119,7 +119,7 @@ final class NodeStart {
         .enter(new Worker());
   }
 
-  /** Stores that nothing is left to do. */
+  /** Records on disk that the membership change is complete. */
   static Flow settle(LocalNode node) {
     return flow().run(new Save(node.self().withStage(Stage.MEMBER))).mark(Step.SETTLED);
   }
@@ -138,8 +138,8 @@ final class NodeStart {
   }
 
   /**
-   * A manager stores itself among the voters before it asks for a vote. A founder has told nobody
-   * of its swarm before it is settled.
+   * The log may be missing only if it never mattered. A manager stores itself among the voters
+   * before it becomes one, and a new swarm is unknown to others until init is complete.
    */
   private static LogStart logStart(NodeIdentity self, RaftSeat seat) {
     boolean neverVoted = seat.isAlone() ? self.stage() == Stage.ISSUED : !seat.includesSelf();
@@ -151,11 +151,11 @@ final class NodeStart {
     return flow()
         .run(new Close(false))
         .run(new Wipe())
-        // On a full disk even that fails, but then nothing may have been stored either.
+        // On a full disk even the wipe fails. That is harmless if nothing was stored.
         .onFailure(failure -> holdsMembership(node) ? flow().fail(failure) : flow());
   }
 
-  /** The end of every failure that the state's own flow does not handle. */
+  /** Handles any failure that the current flow does not: closes the node and retries later. */
   static Flow failed(LocalNode node, RuntimeException cause) {
     return flow()
         .log(Level.DEBUG, "a step of this node's lifecycle failed", cause)

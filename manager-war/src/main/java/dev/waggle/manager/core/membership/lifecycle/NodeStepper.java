@@ -55,12 +55,12 @@ public final class NodeStepper {
                 new HostWatch(node)));
   }
 
-  /** Before the first step a member shows its swarm already. */
+  /** Returns the status, which has the stored identity even before the first step. */
   public LocalStatus status() {
     return node.status();
   }
 
-  /** Decides all that can be decided now. */
+  /** Processes the event, and runs all flows until they have to wait. */
   public List<NodeEffect> step(NodeEvent event) {
     if (event instanceof NodeEvent.Requested asked) {
       flows.request(asked.client(), () -> flowOf(asked.request()));
@@ -77,7 +77,7 @@ public final class NodeStepper {
     return flows.advance();
   }
 
-  /** When to send {@link NodeEvent.TimePassed}; empty while only the end of a job can help. */
+  /** Returns when to send {@link NodeEvent.TimePassed}; empty while flows wait only for jobs. */
   public OptionalLong deadlineNanos() {
     return flows.deadlineNanos();
   }

@@ -15,7 +15,7 @@ public interface OpenLog {
 
   boolean hasLeader();
 
-  /** Whether that manager is a voter, and was heard recently. */
+  /** Returns whether the manager is a voter and has responded recently. */
   boolean isReachable(NodeId manager);
 
   LogMembers members();
@@ -32,6 +32,6 @@ public interface OpenLog {
   /** Why the log has stopped; empty while it runs. */
   Optional<String> failure();
 
-  /** The advice of a manager whose last entry is damaged; empty if it is whole. */
+  /** Returns advice for the operator if the log's last entry is damaged. */
   Optional<String> lastEntryDamaged();
 }

@@ -4,15 +4,15 @@ import dev.waggle.model.spec.Availability;
 import java.util.Optional;
 
 /**
- * A join that was asked for and is not granted yet. It is kept so that a restarted node goes on,
- * and asks again with the same key, by which the leader knows it.
+ * A join that was asked for and is not granted yet. It is stored so that a restarted node retries
+ * with the same key, by which the leader recognizes it.
  *
  * @param remote host and port of the manager to ask
  * @param token a secret
  * @param key PKCS #8 PEM text; a secret
  * @param certificateRequest PEM text, of that key
  * @param listen host and port for the cluster port
- * @param advertise host and port for others; empty to be told by where the request comes from
+ * @param advertise host and port for others; if empty, the leader uses the source address
  */
 public record PendingJoin(
     String remote,

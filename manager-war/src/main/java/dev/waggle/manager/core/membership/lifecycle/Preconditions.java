@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which request a node refuses in its present state, in Docker's words. A request's thread checks
- * first, so that a refusal waits for nothing. The flow checks again when its turn has come.
+ * Refuses requests that the node's state does not allow, with Docker's messages. The request thread
+ * checks first, to fail fast. The flow checks again when it starts.
  */
 public record Preconditions(LocalStatus status, NodeFacts facts) {
   private static final String ALREADY =
@@ -25,7 +25,7 @@ public record Preconditions(LocalStatus status, NodeFacts facts) {
     return new Preconditions(node.status(), node.facts());
   }
 
-  /** For init, join and restore. */
+  /** Refuses an init, join or restore unless the node is outside a swarm. */
   public void requireInactive() {
     if (status.describe(facts).state() != LocalSwarm.State.INACTIVE) {
       throw unavailable(ALREADY);

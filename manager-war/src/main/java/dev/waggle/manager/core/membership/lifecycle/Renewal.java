@@ -25,21 +25,21 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * When this node renews its certificate, and what it becomes by the next one. It renews by age, on
- * the monotonic clock and checked against the wall clock, and at once on a {@link RenewalSigns
- * sign} or in a root rotation. The leader decides the role; a sign only triggers the request.
+ * Renews this node's certificate, and applies the role that comes with it. It renews by age
+ * (monotonic clock, checked against the wall clock), and at once on a {@link RenewalSigns trigger}
+ * or in a root rotation. Only the leader's answer decides the role.
  */
 final class Renewal implements Flows.Watch {
   private static final Duration PERIOD = Duration.ofMillis(250);
   private static final Duration MANAGER = Duration.ofSeconds(1);
   private static final Duration IDLE_MANAGER = Duration.ofSeconds(5);
 
-  /** The agent learns of a change later than the log, and tells it only by a file. */
+  /** Poll faster for this long after a change, since the agent's role file lags the log. */
   private static final Duration AFTER_CHANGE = Duration.ofSeconds(30);
 
   private static final Duration FENCE_PERIOD = Duration.ofSeconds(2);
 
-  /** Failed rounds, half a minute: a swarm that starts after a long time needs some. */
+  /** Failed rounds (30 s) before an error is shown. Some are normal after a long downtime. */
   private static final int COMPLAINS = 10;
 
   private static final String EXPIRED =
@@ -65,7 +65,7 @@ final class Renewal implements Flows.Watch {
     this.chance = node.facts().chance();
   }
 
-  /** Somebody waits for a worker's promotion. A demotion takes effect at the leader first. */
+  /** Workers poll fast, since users wait for a promotion. The leader enforces a demotion. */
   @Override
   public Duration period() {
     boolean manages = node.status().identity().flatMap(NodeIdentity::seat).isPresent();
@@ -82,7 +82,7 @@ final class Renewal implements Flows.Watch {
     return wasIdle;
   }
 
-  /** One that forces a new cluster would be told the role that the former epoch meant for it. */
+  /** Not during --force-new-cluster: the node would get its role from the former epoch. */
   private boolean mayRenew() {
     return !node.facts().isLocked()
         && node.facts()
@@ -145,10 +145,7 @@ final class Renewal implements Flows.Watch {
             this::retryLater);
   }
 
-  /**
-   * Without log and agent, a manager that was demoted on its way to a vote learns that no other
-   * way.
-   */
+  /** Lets a stuck learner check its role. Without log or agent it would miss its demotion. */
   private Flow checkRole(Validity certificate) {
     boolean waits = node.state() instanceof Learner || node.state() instanceof Recovering;
     long before = overdueAsked;
@@ -156,7 +153,7 @@ final class Renewal implements Flows.Watch {
     if (overdueAsked <= before) {
       return flow();
     }
-    // With a timing of its own, so that a failure makes no renewal due.
+    // Use a separate timing, so that a failure does not schedule a renewal.
     RenewalRound round =
         new RenewalRound(
             node, certificate, signs, new RenewalTiming(), RenewalRound.Purpose.ROLE_CHECK);
@@ -177,7 +174,7 @@ final class Renewal implements Flows.Watch {
         .filter(any -> certificate.untilRenewal(now, chance).isZero());
   }
 
-  /** Each time that the agent is told to fetch other credentials than this node has, it asks. */
+  /** Renews once for each message that asks for a CA trust that this node does not have yet. */
   private void followRotation(RoleHint hint, Validity certificate) {
     Optional<String> wanted = hint.trust().filter(trust -> RenewalRound.mayTrust(node, trust));
     if (wanted.isPresent() && !answeredRotation.equals(Optional.of(hint.stamp()))) {
@@ -188,7 +185,7 @@ final class Renewal implements Flows.Watch {
     }
   }
 
-  /** A manager says why it has no leader instead. */
+  /** Reports an expired certificate on a worker. A manager reports the lack of a leader. */
   private Flow complain(RenewalRound round) {
     return round.hasExpired() && node.self().seat().isEmpty() && ++failedRounds >= COMPLAINS
         ? flow().show(Notice.EXPIRED, Optional.of(EXPIRED))
@@ -200,7 +197,7 @@ final class Renewal implements Flows.Watch {
     return flow().log(Level.WARNING, "cannot renew the certificate yet", failure);
   }
 
-  /** The agent's tasks keep running, whatever the node becomes. */
+  /** Stores the new certificate and switches roles if needed. Tasks keep running. */
   private Flow take(Issued next, Optional<String> sign) {
     RoleChange change = RoleChange.of(node.self(), next.grant());
     if (change instanceof RoleChange.Keeps keeps && mayRenew()) {
@@ -221,7 +218,7 @@ final class Renewal implements Flows.Watch {
           .mark(Step.IDENTITY_KEPT)
           .then(() -> NodeStart.certified(node));
     }
-    return flow(); // it has begun to leave meanwhile
+    return flow(); // the node has begun to leave meanwhile
   }
 
   private Flow taken(Issued next, Optional<String> sign) {

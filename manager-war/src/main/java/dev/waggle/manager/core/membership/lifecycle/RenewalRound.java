@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** One attempt to get a usable certificate: asks the managers in turn, and checks what comes. */
+/** One attempt to renew the certificate: asks the managers in turn, and validates the answers. */
 final class RenewalRound {
   private final LocalNode node;
   private final Validity held;
@@ -34,7 +34,7 @@ final class RenewalRound {
 
   enum Purpose {
     RENEWAL,
-    /** Nobody has called for it, so it keeps the key and ignores other epochs. */
+    /** A precautionary check of the role. It keeps the key and ignores other epochs. */
     ROLE_CHECK
   }
 
@@ -47,7 +47,7 @@ final class RenewalRound {
     this.purpose = purpose;
   }
 
-  /** With the key that the earlier epoch lists, a worker that followed by mistake can go back. */
+  /** Keeps the key across epochs, so that a worker that switched by mistake can go back. */
   Flow ask() {
     return flow()
         .ask(
@@ -70,9 +70,9 @@ final class RenewalRound {
   }
 
   /**
-   * The managers of its identity may all be gone, while its agent knows the current ones. A worker
-   * asks those first, a manager last, and only in its own epoch. A manager also asks itself,
-   * because it may lead.
+   * Orders the managers to ask. Those in the identity may all be gone, while the agent knows the
+   * current ones. A worker asks the agent's first; a manager asks them last, and only in its own
+   * epoch. A manager also asks itself, because it may lead.
    */
   private List<ManagerAddress> inTurn(AgentReport agent) {
     NodeIdentity self = node.self();
@@ -137,7 +137,7 @@ final class RenewalRound {
     return peers.isEmpty() ? accept(next) : tryAt(peers, next);
   }
 
-  /** A leader whose clock is fast issues a certificate that would cut this node off. */
+  /** Tests the certificate first: if the leader's clock is fast, it would cut this node off. */
   private Flow tryAt(List<ManagerAddress> peers, Issued next) {
     if (peers.isEmpty()) {
       return keepCurrent(
@@ -162,15 +162,15 @@ final class RenewalRound {
   }
 
   /**
-   * Another epoch counts only for a node without a leader in its own. An agent whose certificate
-   * has expired cannot find out whether there is one.
+   * A node accepts another epoch only if its own has no leader. With an expired certificate the
+   * agent cannot check that, so the node accepts after a minute without an offer from its own.
    */
   private boolean isOfAnotherSwarm(Epoch offered, ManagerAddress from, Optional<Fence> fence) {
     NodeIdentity self = node.self();
     if (offered.equals(self.epoch())) {
       return signs.followsLaterEpoch(self);
     }
-    // Another epoch could cost a manager its log, so it must not come by its agent's word alone.
+    // Another epoch could delete a manager's log, so accept it only from managers in the identity.
     if (purpose == Purpose.ROLE_CHECK
         || (self.seat().isPresent() && !self.managers().contains(from))) {
       return true;
@@ -185,14 +185,14 @@ final class RenewalRound {
         || self.notOurs().contains(offered);
   }
 
-  /** Never with a certificate that is not valid: its log cannot go on without the next one. */
+  /** Never true while the current certificate is invalid: the log needs a new one to advance. */
   private boolean isAheadOfLog(String trust) {
     return !mayTrust(node, trust)
         && !held.trust().equals(trust)
         && held.includes(node.facts().wallClock());
   }
 
-  /** A manager stays behind its log: a cluster that is forced from it must have the root in use. */
+  /** A manager trusts only a root that its log has, which --force-new-cluster would use. */
   static boolean mayTrust(LocalNode node, String trust) {
     return node.self().seat().isEmpty()
         || node.facts()

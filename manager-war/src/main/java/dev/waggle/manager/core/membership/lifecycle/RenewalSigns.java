@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What calls for a new certificate at once: another role, or a new epoch, whose state may not list
- * the present one. A manager sees both in its own state; any node learns them from its agent.
+ * Detects the need to renew at once: a new role, or a new epoch that may not list the current
+ * certificate. A manager sees both in its own state; any node learns them from its agent.
  */
 final class RenewalSigns {
   private Optional<Fence> fence = Optional.empty();
 
-  /** A node that goes back to an earlier epoch has that identity before its agent has the fence. */
+  /** The last epoch that agent and identity shared. On a way back, the agent's fence may lag. */
   private long settledEpoch;
 
   void agentHas(Optional<Fence> highest, NodeIdentity self) {
@@ -25,7 +25,7 @@ final class RenewalSigns {
     }
   }
 
-  /** The same text as long as the signs are the same; empty if there are none. */
+  /** Returns a text that identifies the active triggers; empty if there are none. */
   Optional<String> of(LocalNode node, Optional<RoleHint> told) {
     NodeIdentity self = node.self();
     Optional<Node> listed =

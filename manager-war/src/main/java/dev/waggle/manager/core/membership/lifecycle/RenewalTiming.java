@@ -5,10 +5,9 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * When a node asks for its next certificate: when its part of the present one's life is over, or at
- * once when its role has changed; and when again after a failure. Times are nanoseconds of a
- * monotonic clock, which stands still while the machine sleeps, so that the wall clock may ask,
- * too. Confined to one thread.
+ * Schedules certificate renewals: partway through the lifetime, at once after a role change, and
+ * with backoff after a failure. Times are nanoseconds of a monotonic clock. That clock stops while
+ * the machine is suspended, so the wall clock can trigger a renewal, too. Not thread-safe.
  */
 final class RenewalTiming {
   private static final long FIRST = Duration.ofSeconds(5).toNanos();
@@ -17,12 +16,12 @@ final class RenewalTiming {
   private static final long URGENT_FIRST = Duration.ofMillis(500).toNanos();
   private static final long URGENT_LONGEST = Duration.ofSeconds(5).toNanos();
 
-  /** What the wall clock says of the present certificate. */
+  /** Why the current certificate must be renewed, according to the wall clock. */
   enum Overdue {
-    /** The next one is due; the present one still counts. */
+    /** It is still valid, but due for renewal. */
     OLD,
     ENDED,
-    /** It was given while a clock was ahead, which has been set right since. */
+    /** It was issued while a clock was ahead, and is not valid yet. */
     FROM_THE_FUTURE
   }
 
@@ -35,7 +34,7 @@ final class RenewalTiming {
   private boolean offered;
   private long offeredNanos;
 
-  /** There is a certificate that is to be renewed in so long; failures are forgotten. */
+  /** Schedules the renewal of a new certificate, and resets the backoff. */
   void certified(long now, Duration untilRenewal) {
     known = true;
     urgent = false;
@@ -45,19 +44,19 @@ final class RenewalTiming {
     dueNanos = now + untilRenewal.toNanos();
   }
 
-  /** There is no certificate. */
+  /** Cancels the schedule, because there is no certificate to renew. */
   void none() {
     known = false;
   }
 
-  /** The role has changed: the next one is wanted now. Said again, it changes nothing. */
+  /** Makes a renewal due now, after a role change. Repeated calls keep the backoff. */
   void urgent(long now) {
     if (!urgent) {
       atOnce(now);
     }
   }
 
-  /** The next one is wanted now, whatever has failed before. */
+  /** Makes a renewal due now, and resets the backoff. */
   void atOnce(long now) {
     urgent = true;
     failures = 0;
@@ -66,8 +65,8 @@ final class RenewalTiming {
   }
 
   /**
-   * By the wall clock it is time for the next one. That clock may be wrong, so the same is heard
-   * once an hour. A node whose certificate does not count is cut off until the next one comes.
+   * Makes a renewal due because of the wall clock. That clock may be wrong, so each reason counts
+   * at most once an hour. An invalid certificate is urgent, because it cuts the node off.
    */
   void overdue(long now, Overdue why) {
     Long before = heardNanos.get(why);
@@ -80,23 +79,23 @@ final class RenewalTiming {
     }
   }
 
-  /** Nobody gave one: later again, each time twice as long after it, up to an hour. */
+  /** Schedules a retry with exponential backoff, up to an hour. */
   void failed(long now) {
     later(now, failures++, urgent ? URGENT_FIRST : FIRST, urgent ? URGENT_LONGEST : LONGEST);
   }
 
   /**
-   * One was given that cannot be used yet. Each costs the managers a write: never in a hurry. Other
-   * failures do not count, since its check may only have timed out.
+   * Schedules a retry after a certificate that was not usable yet. It is never urgent, since each
+   * one costs a write. It has its own backoff, since the check may only have timed out.
    */
   void notTaken(long now) {
     later(now, untaken++, FIRST, LONGEST);
   }
 
   /**
-   * Managers of another epoch offer a certificate, and those of this node's own give none.
+   * Records that only managers of another epoch offer a certificate.
    *
-   * @return whether that has lasted for a minute, which is longer than any change of leaders
+   * @return whether that has lasted for a minute, which is longer than any election
    */
   boolean isLeftToOthers(long now) {
     if (!offered) {

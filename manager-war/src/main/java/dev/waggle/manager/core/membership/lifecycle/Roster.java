@@ -10,9 +10,7 @@ import dev.waggle.protocol.RaftSeat;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Where the managers are, as the state says it; each node keeps that on disk to find its way back.
- */
+/** The managers' addresses from the state. Nodes store them to reconnect after a restart. */
 public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters) {
 
   public static Roster of(ClusterState state) {
@@ -50,10 +48,9 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
   }
 
   /**
-   * The identity with this roster; empty when it says the same already, or does not seat this
-   * manager. A demoted one votes until it is evicted, and must stay among the voters on its disk:
-   * only then a lost log counts as damaged. A learner's old state may name only managers that are
-   * gone.
+   * Returns the identity updated with this roster; empty if it is unchanged, or if the roster lacks
+   * this manager. A demoted manager votes until it is evicted, and must stay among its stored
+   * voters so that a lost log counts as damage. A learner's old state may list only dead managers.
    */
   Optional<NodeIdentity> changed(NodeIdentity identity) {
     return identity
@@ -61,7 +58,7 @@ public record Roster(List<ManagerAddress> managers, List<RaftSeat.Voter> voters)
         .map(seat -> seat.withVoters(voters))
         .filter(RaftSeat::includesSelf)
         .map(seat -> identity.withManagers(managers).withSeat(seat))
-        // With autolock, a start deletes the log of what it takes for an unfinished init.
+        // Never look like an unfinished init: with autolock, the next start would delete the log.
         .filter(next -> !next.equals(identity) && !SwarmFounding.isUnfinished(next));
   }
 

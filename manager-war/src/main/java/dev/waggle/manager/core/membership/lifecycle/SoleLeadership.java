@@ -35,9 +35,9 @@ final class SoleLeadership {
   }
 
   /**
-   * On a busy machine it may lose the leadership before it has decided. Then it asks again.
+   * Submits the command, and retries if a busy machine makes the node lose leadership first.
    *
-   * @param command may be applied twice
+   * @param command must be idempotent
    */
   static Flow decide(LocalNode node, Command<?> command) {
     return decide(node, command, 1);

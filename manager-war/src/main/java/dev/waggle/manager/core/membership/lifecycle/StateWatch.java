@@ -14,11 +14,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Lets a manager's disk follow its applied state: the other managers, autolock, its own removal.
- */
+/** Applies the cluster state locally: the list of managers, autolock, this node's removal. */
 final class StateWatch implements Flows.Watch {
-  /** A change wakes it. This is for what has failed. */
+  /** State changes wake this watch. The period only serves to retry failures. */
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
   private final LocalNode node;

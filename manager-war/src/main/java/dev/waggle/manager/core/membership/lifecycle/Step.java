@@ -1,9 +1,6 @@
 package dev.waggle.manager.core.membership.lifecycle;
 
-/**
- * A step of a change of this node's membership. After each of them the node may be killed, and goes
- * on from what is on its disk.
- */
+/** A checkpoint in a membership change. After a crash at any of them, the node resumes. */
 public enum Step {
   /** The join that was asked for is on the disk. */
   JOIN_KEPT,
@@ -11,7 +8,7 @@ public enum Step {
   IDENTITY_KEPT,
   /** The listeners and, of a manager, the log are open. */
   OPENED,
-  /** The founder leads its log of one. */
+  /** The node leads a Raft group in which it is the only voter. */
   LEADERSHIP_HELD,
   /** The cluster object is in the log. */
   CLUSTER_WRITTEN,
@@ -19,9 +16,9 @@ public enum Step {
   VOTERS_KEPT,
   /** The leader says that this node votes. */
   SEAT_TAKEN,
-  /** Nothing is left to do. */
+  /** The change is complete. */
   SETTLED,
-  /** The leave is on the disk. */
+  /** The intent to leave is on the disk. */
   LEAVING_KEPT,
   /** This node votes no more. */
   SEAT_LEFT,
@@ -29,8 +26,8 @@ public enum Step {
   CLOSED,
   /** Nothing of the membership is left. */
   WIPED,
-  /** The next epoch is on the disk, and that it is to begin. */
+  /** The intent to force a new cluster is on the disk, with the new epoch. */
   EPOCH_KEPT,
-  /** The state says that it has begun. */
+  /** The new epoch is in the Raft log. */
   EPOCH_WRITTEN
 }

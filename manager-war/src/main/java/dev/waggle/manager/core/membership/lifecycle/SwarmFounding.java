@@ -57,7 +57,10 @@ final class SwarmFounding {
     return self.stage() == Stage.ISSUED && self.seat().filter(RaftSeat::isAlone).isPresent();
   }
 
-  /** After a kill the swarm exists if its first entry does. Nobody was told of it, or its key. */
+  /**
+   * After a crash, keeps the swarm if its first entry exists. A locked one is discarded, because
+   * nobody has received its unlock key.
+   */
   static Flow resume(LocalNode node) {
     if (node.facts().isLocked()) {
       return undo(node);

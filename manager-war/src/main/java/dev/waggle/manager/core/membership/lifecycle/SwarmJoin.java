@@ -35,7 +35,7 @@ final class SwarmJoin {
 
   private SwarmJoin() {}
 
-  /** The client hears of a refusal, and the node is in no swarm. */
+  /** Starts a join. A refusal goes to the client, and leaves the node inactive. */
   static Flow begin(LocalNode node, PendingJoin join) {
     Preconditions.of(node).requireInactive();
     return save(join)
@@ -55,7 +55,7 @@ final class SwarmJoin {
     return flow().run(new SaveJoin(join)).mark(Step.JOIN_KEPT);
   }
 
-  /** Without a client a refusal becomes the node's error. */
+  /** Resumes a stored join. No client waits, so a refusal becomes the node's error. */
   static Flow resume(LocalNode node, PendingJoin join) {
     return join(node, join, flow()::fail);
   }

@@ -7,7 +7,7 @@ import java.time.Instant;
  * What renewal needs to know of a certificate.
  *
  * @param from somewhat before it was issued, for clocks that are behind
- * @param trust the mark of its root, which changes with each step of a root rotation
+ * @param trust identifies the CA configuration; it changes with each step of a root rotation
  */
 public record Validity(Instant from, Instant issued, Instant until, String trust) {
 
@@ -16,8 +16,7 @@ public record Validity(Instant from, Instant issued, Instant until, String trust
   }
 
   /**
-   * Between half and four fifths of the lifetime, so that nodes that joined together do not renew
-   * together.
+   * Returns 50 to 80 % of the lifetime, so that nodes that joined together renew apart.
    *
    * @param chance uniform in [0, 1)
    */
@@ -26,7 +25,7 @@ public record Validity(Instant from, Instant issued, Instant until, String trust
     return Duration.ofMillis((long) (lifetime * (0.5 + 0.3 * chance)));
   }
 
-  /** By the wall clock; zero if the moment has passed. */
+  /** Returns the wall-clock time until renewal; zero if it is overdue. */
   public Duration untilRenewal(Instant now, double chance) {
     Instant moment = issued.plus(ageAtRenewal(chance));
     return moment.isAfter(now) ? Duration.between(now, moment) : Duration.ZERO;

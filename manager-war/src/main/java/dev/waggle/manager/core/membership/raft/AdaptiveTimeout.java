@@ -3,17 +3,16 @@ package dev.waggle.manager.core.membership.raft;
 import java.util.Arrays;
 
 /**
- * How long one member waits for others before it takes them for lost: the time that suits a quiet
- * machine, or three times the pauses that are usual at the moment. A pause is usual if three
- * seconds of the last half minute had one as long, so a single outage does not count. Confined to
- * the node's thread; times are the node's milliseconds and never go back.
+ * A Raft member's failure timeout: the configured base, or three times the currently usual pause. A
+ * pause is usual if it occurred in three of the last 30 seconds, so a single outage does not count.
+ * Confined to the node's thread; times are the node's milliseconds and never go back.
  */
 final class AdaptiveTimeout {
   private static final int SECONDS = 30;
   private static final int USUAL = 3;
   private static final int TIMES = 3;
 
-  /** The limit is at most ten times that of a quiet machine. */
+  /** The maximum timeout, as a multiple of the base. */
   static final int MOST = 10;
 
   private final long least;
@@ -35,16 +34,13 @@ final class AdaptiveTimeout {
     }
   }
 
-  /** This member's own thread stood still for so long, or was not given a processor. */
+  /** Records a pause of this member's own thread. */
   void stood(long now, long pause) {
     pass(now);
     note(Math.min(pause, limit));
   }
 
-  /**
-   * A message of another member came so long after the one before. Beyond the highest limit the
-   * member was away.
-   */
+  /** Records a gap between another member's messages. One above the maximum is an outage. */
   void waited(long now, long pause) {
     pass(now);
     if (pause <= MOST * least) {
@@ -61,7 +57,7 @@ final class AdaptiveTimeout {
     return limit / TIMES;
   }
 
-  /** A time that suits a quiet machine, scaled as the limit is. */
+  /** Scales a duration by the ratio of the current timeout to the base. */
   long scaled(long time) {
     return time * limit / least;
   }

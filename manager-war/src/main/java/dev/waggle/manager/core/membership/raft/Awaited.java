@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Measures how long a leader, or a quorum that was lost, stays silent. The measurement outlasts the
- * term: the pauses that cost one are those that the timeout must learn from. Confined to the node's
+ * Measures how long a leader or a lost quorum stays silent, for the {@link AdaptiveTimeout}. It
+ * measures across terms, because the pauses that end a term matter most. Confined to the node's
  * thread; times are the node's milliseconds.
  */
 final class Awaited {
@@ -19,7 +19,7 @@ final class Awaited {
     this.timeout = timeout;
   }
 
-  /** The next message of any of them ends a pause that began then. */
+  /** Starts a measurement, which ends with the next message from any of these members. */
   void anyOf(Collection<String> members, long since) {
     members.forEach(id -> silentSince.put(id, since));
   }

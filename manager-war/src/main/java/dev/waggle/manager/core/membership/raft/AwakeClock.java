@@ -1,11 +1,11 @@
 package dev.waggle.manager.core.membership.raft;
 
 /**
- * The time by which a member judges the silence of others (R12). While its own thread pauses it
- * asks nobody and reads nothing, so one step counts for the usual pause at most. That is a third of
- * the timeout: a member that pauses all the time still finds a silence after four steps.
+ * A clock for timeouts that discounts this member's own pauses ({@link RaftRules} R12), during
+ * which it can neither send nor receive. One tick advances it by at most a third of the timeout, so
+ * a member that pauses constantly still detects a failure after four ticks.
  *
- * <p>It is no measure of how old anything is. Confined to the node's thread.
+ * <p>It does not measure real ages. Confined to the node's thread.
  */
 final class AwakeClock {
   private final AdaptiveTimeout timeout;
@@ -29,12 +29,12 @@ final class AwakeClock {
     longestStep = timeout.usualPause();
   }
 
-  /** What it shows at that time of the node; it never goes back. */
+  /** Converts the node's time to this clock's time, which never goes back. */
   long at(long time) {
     return awakeAtTick + Math.min(sinceTick(time), longestStep);
   }
 
-  /** In the node's time. */
+  /** Returns the real time since the last tick. */
   long sinceTick(long time) {
     return time - tickedAt;
   }

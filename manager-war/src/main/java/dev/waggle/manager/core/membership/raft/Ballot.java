@@ -11,7 +11,7 @@ final class Ballot {
   private final Set<String> granted = new TreeSet<>();
 
   /**
-   * @param term the term stood for; not entered yet in a pre-vote
+   * @param term the candidate's term; in a pre-vote, the term that it would enter
    */
   Ballot(long term, boolean preVote, String me, RaftRules rules) {
     this.term = term;
@@ -28,7 +28,7 @@ final class Ballot {
     return preVote;
   }
 
-  /** Counts an answer if it belongs to this round and the round still stands (R4). */
+  /** Counts an answer if it belongs to this round and term ({@link RaftRules} R4). */
   void answered(String from, long currentTerm, RaftMessage.VoteAnswer answer) {
     if (answer.granted()
         && rules.countsVote(term, preVote, currentTerm, answer.roundTerm(), answer.preVote())) {

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.raft;
 
-/** Learns how a request to {@link RaftNode} ended: one of the two is called, once. */
+/** Receives the outcome of a request to {@link RaftNode}. Exactly one method is called, once. */
 public interface Callback<T> {
   void done(T result);
 

@@ -1,15 +1,15 @@
 package dev.waggle.manager.core.membership.raft;
 
 /**
- * Tells a follower that its leader alone is too slow for any client: it falls silent for long
- * before each commit, as when its fsync takes seconds. The {@link AdaptiveTimeout} would put up
- * with that for ever. The follower's own pauses do not count, so members that are all slow keep
- * their leader. Confined to the node's thread; times are milliseconds.
+ * Detects on a follower that the leader is too slow to serve clients: it is silent for long before
+ * each commit, as when its fsync takes seconds. The {@link AdaptiveTimeout} would tolerate that
+ * forever. The follower's own pauses do not count, so members that are all slow keep their leader.
+ * Confined to the node's thread; times are milliseconds.
  */
 final class CrawlingLeader {
   private static final int IN_A_ROW = 3;
 
-  /** In timeouts of a quiet machine: 4.5 s, just below the time that a client waits. */
+  /** In multiples of the base timeout: 4.5 s, just below a client's timeout. */
   private static final int LONG_SILENCE = 3;
 
   private final long longSilence;
@@ -33,7 +33,7 @@ final class CrawlingLeader {
     silence = 0;
   }
 
-  /** Whether the leader has now been silent for long once too often. */
+  /** Returns true when the leader reaches its third or later long silence in a row. */
   boolean tick(long sinceTick) {
     long before = silence;
     silence += Math.min(sinceTick, ElectionTimer.TICK);

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Voters that ask for votes although this member hears a leader (R18): the leader does not reach
- * them. Times are the node's milliseconds.
+ * Detects voters that the leader cannot reach ({@link RaftRules} R18): they request votes although
+ * this member has a leader. Times are the node's milliseconds.
  */
 final class CutOffVoters {
   private record Asking(long since, long last, int times) {}
@@ -13,7 +13,7 @@ final class CutOffVoters {
   /** Longer than any pause between two rounds of a voter without a leader. */
   private static final long LONGEST_PAUSE = 20_000;
 
-  /** A member that only restarts now and then asks less often. */
+  /** The vote requests needed. A member that merely restarts sends fewer. */
   private static final int TIMES = 4;
 
   private final Map<String, Asking> asking = new HashMap<>();
@@ -25,10 +25,10 @@ final class CutOffVoters {
   }
 
   /**
-   * That voter asked for votes.
+   * Records a vote request.
    *
-   * @return whether the leader is to be told, since the voter has asked long enough; rarely true,
-   *     so that leadership does not go to and fro
+   * @return whether to report the voter to the leader. This is rate-limited, so that leadership
+   *     does not flap
    */
   boolean asked(long now, String voter) {
     long silence = timeout.limit();
@@ -43,7 +43,7 @@ final class CutOffVoters {
     return true;
   }
 
-  /** Whether this member told the leader a moment ago: then it is to lead next. */
+  /** Returns whether this member has just reported a voter, and so should lead next. */
   boolean leaderWasTold(long now) {
     return now - toldAt < timeout.limit();
   }

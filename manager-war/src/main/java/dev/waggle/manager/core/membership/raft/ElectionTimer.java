@@ -3,11 +3,11 @@ package dev.waggle.manager.core.membership.raft;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
-/** When a member stands for election, in the milliseconds of its {@link AwakeClock}. */
+/** Decides when a member starts an election. Times are those of its {@link AwakeClock}. */
 final class ElectionTimer {
   private static final long NEVER = Long.MIN_VALUE / 2;
 
-  /** So much later stands the next in the order of raft ids: rounds seldom collide. */
+  /** The delay between candidates, in the order of their raft ids. It avoids split votes. */
   static final long STAGGER = 150;
 
   private static final long ROUND = 300;
@@ -15,7 +15,7 @@ final class ElectionTimer {
   /** A round that nobody won is followed by one twice as long, up to four times the first. */
   private static final int MOST_DOUBLED = 2;
 
-  /** Between two ticks of a thread that does not pause. */
+  /** The normal interval between ticks. */
   static final long TICK = 50;
 
   private final String me;
@@ -31,7 +31,7 @@ final class ElectionTimer {
   private int inVain;
 
   /**
-   * @param time the node's, in which no pause is forgiven
+   * @param time the node's real time, which includes its pauses
    */
   ElectionTimer(String me, AdaptiveTimeout timeout, RaftRules rules, LongSupplier time) {
     this.time = time;
@@ -60,14 +60,12 @@ final class ElectionTimer {
     standAt = time;
   }
 
-  /** This member stands no earlier, whoever asks it, unless another one has led meanwhile. */
+  /** Forbids a candidacy before that time, unless another member has led in between. */
   void yieldUntil(long time) {
     yieldsUntil = time;
   }
 
-  /**
-   * Other members can be asked than in the rounds before, so the next round counts as the first.
-   */
+  /** Resets the backoff, because more members have become reachable. */
   void othersFound(long now, int place) {
     if (inVain > 0) {
       inVain = 0;
@@ -75,25 +73,22 @@ final class ElectionTimer {
     }
   }
 
-  /** This member asks for votes, and again later if nobody has won by then. */
+  /** Called when this member requests votes. Schedules the next attempt. */
   void roundStarted(long now, int place) {
     waitForRound(now, place);
     inVain++;
   }
 
-  /** Another one asks: it has a round's time. */
+  /** Postpones this member's candidacy by one election round. */
   void waitForRound(long now, int place) {
     long stagger = place * STAGGER;
     long round = timeout.scaled(ROUND + stagger) << Math.min(inVain, MOST_DOUBLED);
     round = Math.min(round, timeout.limit() + stagger);
-    // Two whose rounds began together, and last as long as each other's, would go on so.
+    // Add jitter, or two candidates that collided once would keep colliding.
     standAt = now + round + (inVain == 0 ? 0 : chance(now) % (round / 4));
   }
 
-  /**
-   * The pre-vote is won: the real votes have a round's time, even if other members become
-   * reachable.
-   */
+  /** After a won pre-vote, gives the real vote a full round, even if the backoff is reset. */
   void votesAsked(long now, int place) {
     votesUntil = now + timeout.scaled(ROUND + place * STAGGER);
     standAt = Math.max(standAt, votesUntil);
@@ -106,8 +101,8 @@ final class ElectionTimer {
   }
 
   /**
-   * A round begins when this member's vote is fsynced, which only the next tick can tell. It also
-   * allows for the fsync of the other side, whose disk is likely as slow.
+   * Extends the round by the time that the vote's fsync took, as measured at the next tick. The
+   * time is doubled, because the other side's disk is likely as slow.
    */
   void tick(long now) {
     long fsync = Math.max(0, now - votedAt.orElse(now) - TICK);
@@ -116,7 +111,7 @@ final class ElectionTimer {
     votesUntil += 2 * fsync;
   }
 
-  /** The same in each run of a simulation, and another one for each member. */
+  /** Returns a pseudo-random number that differs by member and is stable in simulations. */
   private long chance(long now) {
     return Math.floorMod((me.hashCode() * 31L + now) * 0x9E3779B97F4A7C15L >>> 16, 1L << 30);
   }
@@ -126,8 +121,8 @@ final class ElectionTimer {
   }
 
   /**
-   * Whether its leader was heard so lately that a voter grants no vote (R12). Its own pause does
-   * not prolong that: an election would wait for it.
+   * Returns whether the last leader contact is so recent that votes are refused ({@link RaftRules}
+   * R12). This uses real time, so that a local pause does not delay an election.
    */
   boolean heardRecently() {
     return time.getAsLong() - heardAtTime < timeout.limit() * 2 / 3;

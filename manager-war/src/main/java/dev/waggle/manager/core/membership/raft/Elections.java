@@ -14,15 +14,16 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The elections of one member: its leader, the reachable members and its votes (R3, R4, R12, R14,
- * R15, R17 to R22). Confined to the node's thread; "now" is the time of its {@link AwakeClock}.
+ * The elections of one member: its leader, the reachable members and its votes ({@link RaftRules}
+ * R3, R4, R12, R14, R15, R17 to R22). Confined to the node's thread; "now" is the time of its
+ * {@link AwakeClock}.
  */
 final class Elections {
   /**
-   * What elections do to the node.
+   * The callbacks by which elections change the node.
    *
-   * @param elected this member has won the present term
-   * @param higherTerm a higher term was seen, and perhaps voted in: everything of the old one ends
+   * @param elected called when this member has won the current term
+   * @param higherTerm called with a higher term, and this member's vote in it, if any
    */
   record Consequences(Runnable elected, BiConsumer<Long, Optional<String>> higherTerm) {}
 
@@ -40,9 +41,7 @@ final class Elections {
   private Optional<String> leader = Optional.empty();
   private Optional<Ballot> ballot = Optional.empty();
 
-  /**
-   * Its candidacy in the present term. A slow voter's vote counts during the next pre-vote, too.
-   */
+  /** This term's real ballot. A late vote still counts during the next pre-vote. */
   private Optional<Ballot> candidacy = Optional.empty();
 
   private SortedSet<String> others = Collections.emptySortedSet();
@@ -50,7 +49,7 @@ final class Elections {
   private final Map<String, Long> heardAt = new HashMap<>();
   private boolean hasView;
 
-  /** Whether this member stood down for want of a quorum, and has known no leader since. */
+  /** Whether this member stepped down for lack of a quorum, and has seen no leader since. */
   private boolean stoodDown;
 
   private OptionalLong challengedAt = OptionalLong.empty();
@@ -96,7 +95,7 @@ final class Elections {
   }
 
   void view(long now, Set<String> reachable, boolean duplicate) {
-    // A member that left the view counts as silent until it is heard again.
+    // A member that left the view is unreachable until its next message.
     heardAt.keySet().removeIf(id -> inView.contains(id) && !reachable.contains(id));
     inView = Set.copyOf(reachable);
     hasView = true;
@@ -104,20 +103,16 @@ final class Elections {
     updateReachable(now);
   }
 
-  /**
-   * Something came from that member.
-   *
-   * @return whether others are reachable now
-   */
+  /** Records a message from a member. Returns whether the reachable set has changed. */
   boolean heard(long now, String from) {
     heardAt.put(from, now);
     return !others.contains(from) && updateReachable(now);
   }
 
   /**
-   * Reachable are the members of the view and each voter that was heard lately (R17).
+   * Recomputes the reachable set: the view, plus voters that sent a message recently (R17).
    *
-   * @return whether others are reachable now
+   * @return whether the set has changed
    */
   boolean updateReachable(long now) {
     SortedSet<String> reachable = new TreeSet<>(inView);
@@ -175,31 +170,31 @@ final class Elections {
     timer.heard(now);
   }
 
-  /** This member's log matches its leader's up to that index. */
+  /** Records that this member's log matches the leader's up to the index. */
   void matched(long index) {
     loss.matched(index);
   }
 
-  /** There is no leader and no round of votes. */
+  /** Clears the leader and any election in progress. */
   void forget() {
     leader = Optional.empty();
     ballot = Optional.empty();
     candidacy = Optional.empty();
   }
 
-  /** As {@link #forget}; this member may stand when its turn has come. */
+  /** Clears the leader, and schedules this member's candidacy. */
   void vacant(long now) {
     forget();
     timer.leaderGone(now, place(others));
   }
 
-  /** This member has stopped leading, though it would go on. */
+  /** Records that this member stepped down only because it lost its quorum. */
   void quorumLost() {
     stoodDown = true;
     challengedAt = OptionalLong.empty();
   }
 
-  /** R22. A candidate with a newer log is not kept waiting: this member could not get its vote. */
+  /** A leader that lost its quorum gets priority (R22), but not over a member with a newer log. */
   private boolean keepsOffice(long now, RaftMessage.VoteRequest m) {
     boolean sameLog =
         m.lastIndex() == log.lastAppended() && m.lastTerm() == log.termAt(log.lastAppended());
@@ -210,11 +205,11 @@ final class Elections {
     return rules.keepsOffice(now, challengedAt.getAsLong(), timeout.limit());
   }
 
-  /** Its log may be the longest, with entries that it cannot replicate: the others go first. */
+  /** Lets the others run first, or this member's longer log would win again after it resigns. */
   void resigned(long now) {
     timer.standAt(now + (replica.voters().size() == 1 ? 0 : timeout.limit()));
     if (hasQuorumWithout(me)) {
-      timer.yieldUntil(now + 2 * timeout.limit()); // they may only notice its silence
+      timer.yieldUntil(now + 2 * timeout.limit()); // they may have to time out first
     }
   }
 
@@ -222,7 +217,7 @@ final class Elections {
     timer.standAt(time);
   }
 
-  /** The leader is unreachable, fell silent or resigned. */
+  /** Called when the leader is unreachable, has timed out or has resigned. */
   void loseLeader(long now) {
     Set<String> left = new TreeSet<>(others);
     leader.ifPresent(left::remove);
@@ -260,14 +255,14 @@ final class Elections {
     }
   }
 
-  /** Also those whose removal may not be committed. */
+  /** Returns the voters, including those whose removal may not be committed. */
   private Set<String> votersOfLate() {
     return voters.since(log.commitIndex());
   }
 
   /**
-   * When it asks as well as when it is answered. Also the only voter waits for a view: a copy of
-   * its disk may run beside it (R15).
+   * Checked both before requesting votes and when counting them. Even a sole voter waits for a
+   * view, because a copy of its disk may be running (R15).
    */
   private boolean mayStand() {
     return mayAsk() && !loss.forbidsToStand();
@@ -279,9 +274,7 @@ final class Elections {
         && rules.mayStand(me, replica.voters(), voters.inLogAt(log.commitIndex()), duplicateInView);
   }
 
-  /**
-   * A list that stands only in the identity file makes nobody a voter, unless it names me alone.
-   */
+  /** Voters from the identity file, not from the log, count only if this member is the only one. */
   private boolean listIsMine() {
     return voters.newestIndex() > 0 || replica.voters().equals(List.of(me));
   }
@@ -299,7 +292,7 @@ final class Elections {
   private void send(RaftMessage.VoteRequest request, Collection<String> to) {
     to.stream()
         .filter(voter -> !voter.equals(me) && rules.asks(voter, others))
-        .sorted(Comparator.comparing(voter -> !others.contains(voter))) // no dial before these
+        .sorted(Comparator.comparing(voter -> !others.contains(voter))) // connected voters first
         .forEach(voter -> outbox.send(voter, request));
   }
 
@@ -319,7 +312,7 @@ final class Elections {
   void requested(long now, String from, RaftMessage.VoteRequest m) {
     loss.asked(from, m, votersOfLate());
     if (leader.equals(Optional.of(from)) && m.term() > log.currentTerm()) {
-      // It has stood down, whatever its heartbeats said that waited in the same queue (R22).
+      // The leader has stepped down, even if its older heartbeats have only just arrived (R22).
       forget();
       timer.waitForRound(now, place(others));
     }
@@ -395,7 +388,7 @@ final class Elections {
         });
   }
 
-  /** This member's place among the reachable voters: the first one stands first. */
+  /** Returns this member's rank among the reachable voters. Lower ranks become candidates first. */
   private int place(Set<String> among) {
     return (int)
         replica.voters().stream().filter(among::contains).filter(v -> v.compareTo(me) < 0).count();

@@ -11,20 +11,18 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * A leader's empty appends, and who answers them (R12, R13, R17, R18). An idle leader of the
- * library sends nothing. Lasts as long as this member leads. Confined to the node's thread; "now"
- * is the time of its {@link AwakeClock}.
+ * Sends the leader's heartbeats and tracks the answers ({@link RaftRules} R12, R13, R17, R18),
+ * since jgroups-raft sends nothing when idle. Lasts as long as this member leads. Confined to the
+ * node's thread; "now" is the time of its {@link AwakeClock}.
  */
 final class Heartbeats {
-  /** In heartbeats. */
+  /** How often unreachable voters are contacted, in heartbeat intervals. */
   private static final int CALLS_EVERY = 10;
 
-  /** A voter that has just started, and asked before it heard this leader, answers by then. */
+  /** The grace for a reported voter, which may just have started and not seen this leader yet. */
   private static final long TIME_TO_ANSWER = 300;
 
-  /**
-   * A voter that asks for votes, since it does not hear this leader, as another member reported.
-   */
+  /** Another member's report that a voter requests votes, since this leader does not reach it. */
   record CutOff(String raftId, String reportedBy, long at) {}
 
   private final Replica replica;
@@ -45,7 +43,7 @@ final class Heartbeats {
   private long calledAt;
   private Optional<CutOff> cutOff = Optional.empty();
 
-  /** Voters count as heard when this member begins to lead: they have just voted. */
+  /** Starts as if all voters had just answered, since an election has just been won. */
   Heartbeats(long now, Replica replica, Outbox outbox, ToLongFunction<String> held) {
     this.replica = replica;
     this.outbox = outbox;
@@ -56,7 +54,7 @@ final class Heartbeats {
     replica.voters().forEach(voter -> answeredAt.put(voter, now));
   }
 
-  /** Whether it has led for as long as the highest timeout. */
+  /** Returns whether this member has led for at least the maximum timeout. */
   boolean isOld(long now) {
     return now - began >= AdaptiveTimeout.MOST * replica.member().tuning().silence().toMillis();
   }
@@ -83,7 +81,7 @@ final class Heartbeats {
     }
   }
 
-  /** For how long no tick is needed. */
+  /** Returns how long no tick is needed. */
   long rest(long now) {
     return isIdle() ? sentAt + idleInterval - now : 0;
   }
@@ -112,15 +110,12 @@ final class Heartbeats {
     answeredRound.keySet().forEach(this::send);
   }
 
-  /**
-   * The view may miss a voter only because a third member does not reach it. Its answer shows that
-   * (R17).
-   */
+  /** Contacts voters outside the view, which may be cut off only from a third member (R17). */
   private void callUnseen() {
     replica.voters().stream().filter(v -> !isMe(v) && !isReachable(v)).forEach(this::send);
   }
 
-  /** An empty append at what the member is known to hold: it fits whatever is on its way. */
+  /** Sends an empty append at the member's match index, so entries in flight cannot conflict. */
   private void send(String id) {
     RaftLog log = replica.log();
     long known = held.applyAsLong(id);
@@ -131,7 +126,7 @@ final class Heartbeats {
             log.currentTerm(), prev, log.termAt(prev), List.of(), log.commitIndex(), round));
   }
 
-  /** Of a reachable member. */
+  /** Records an answer from a reachable member. */
   void answered(long now, String from, long ofRound) {
     answeredAt.put(from, now);
     answeredRound.merge(from, ofRound, Math::max);
@@ -141,7 +136,7 @@ final class Heartbeats {
     cutOff = cutOff.or(() -> Optional.of(voter));
   }
 
-  /** Once, when it has had the time to answer. */
+  /** Removes and returns the reported voter, once it has had time to answer. */
   Optional<CutOff> takeCutOff(long now) {
     Optional<CutOff> due = cutOff.filter(s -> now - s.at() >= TIME_TO_ANSWER);
     if (due.isPresent()) {
@@ -154,7 +149,7 @@ final class Heartbeats {
     return answeredAt;
   }
 
-  /** The time after which no majority, the leader included, has answered. */
+  /** Returns the latest time since which a majority, counting the leader, has answered. */
   long majorityAnsweredAt() {
     return majorityAnsweredAt(replica, answeredAt);
   }

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * When a member last knew that it had all that was committed, in milliseconds. What it reads right
- * after a long stall proves nothing: that has waited in its sockets.
+ * Tracks when a member was last known to have all committed entries. Messages read right after a
+ * long stall are ignored, because they may have waited in the socket buffers.
  */
 final class Informed {
   private static final long STALL = 5_000;
@@ -28,12 +28,12 @@ final class Informed {
     }
   }
 
-  /** A follower answered this member. No pause is forgiven here, unlike in {@link Heartbeats}. */
+  /** Records a follower's answer in real time. {@link Heartbeats} discounts local pauses. */
   void answered(long time, String from) {
     answeredAt.put(from, time);
   }
 
-  /** A leader is informed as of the last answer of a majority. */
+  /** A leader is up to date as of the last answer of a majority. */
   void leads(long time, Replica replica) {
     note(Math.min(time, Heartbeats.majorityAnsweredAt(replica, answeredAt)), 0);
   }

@@ -10,6 +10,6 @@ public sealed interface Leadership {
   /** Another member leads; the raft id is always present. */
   record Following(Optional<String> leader) implements Leadership {}
 
-  /** Nobody leads, as far as this member knows, or it was elected and has not committed yet. */
+  /** No leader is known, or this member was elected but has not committed an entry yet. */
   record NoLeader() implements Leadership {}
 }

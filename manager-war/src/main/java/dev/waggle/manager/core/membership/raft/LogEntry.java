@@ -5,14 +5,13 @@ package dev.waggle.manager.core.membership.raft;
  *
  * @param term the term it was proposed in
  * @param payload as proposed, or a list of voters
- * @param internal whether it is Raft's own: {@link VoterHistory} reads it, no machine does
+ * @param internal whether it is for {@link VoterHistory} and not for the state machine
  */
 public record LogEntry(long term, byte[] payload, boolean internal) {
   public LogEntry(long term, byte[] payload) {
     this(term, payload, false);
   }
 
-  /** Of the payload, in bytes. */
   public int length() {
     return payload.length;
   }

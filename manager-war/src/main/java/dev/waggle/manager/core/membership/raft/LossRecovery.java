@@ -10,15 +10,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How a member that lost its last record takes part in elections, and learns from the other voters
- * whether they have that record (R14, R21). Confined to the node's thread.
+ * How a member that lost its last log record takes part in elections, and learns from the other
+ * voters whether they have that record ({@link RaftRules} R14, R21). Confined to the node's thread.
  */
 final class LossRecovery {
   private final String me;
   private final RaftLog log;
   private final RaftRules rules;
 
-  /** Members whose log ends before the record, as they said since this member started. */
+  /** The members that reported, since this start, a log that ends before the lost record. */
   private final Set<String> lacking = new TreeSet<>();
 
   /** By member, the name of the record that it lost, as of its last answer. */
@@ -34,24 +34,24 @@ final class LossRecovery {
     return rules.lacksRecord(log.lost());
   }
 
-  /** Empty if nothing is lost. */
+  /** Returns the lost record's name for {@code --accept-cut}, or an empty string. */
   String name() {
     return log.lost().map(LostRecord::name).orElse("");
   }
 
-  /** Per member that lost its last record, this one included, the name that accepts it. */
+  /** Returns the name of each member's lost record, including this member's. */
   Map<String, String> known() {
     Map<String, String> known = new TreeMap<>(ofOthers);
     log.lost().ifPresent(lost -> known.put(me, lost.name()));
     return known;
   }
 
-  /** The leader sends others again what they lost. */
+  /** Forgets the other members' losses, which the leader will repair. */
   void leaderFound() {
     ofOthers.clear();
   }
 
-  /** This member's log matches that of the present term's leader up to an index. */
+  /** Called when this member's log matches the current leader's up to the index. */
   void matched(long index) {
     long termOfCommit = log.termAt(log.commitIndex());
     if (log.lost()
@@ -70,11 +70,9 @@ final class LossRecovery {
   }
 
   /**
-   * What this member asks instead of standing: a learner that is about to vote never stands, and
-   * would not say where its log ends. It asks as if it still had the record, so that nobody takes
-   * it for one that never had it; what it is granted counts for nothing.
-   *
-   * @param mine what it votes with
+   * Returns a pre-vote request that only serves to learn where the others' logs end. A learner that
+   * is about to become a voter would not reveal that by itself. The request claims the lost record,
+   * so that no member concludes that this one never had it. Granted votes are ignored.
    */
   Optional<RaftMessage.VoteRequest> question(RaftRules.Voter mine) {
     return log.lost()
@@ -99,8 +97,7 @@ final class LossRecovery {
   }
 
   /**
-   * A candidate tells where its undamaged log ends, and a {@link #question} where a damaged one
-   * ended.
+   * Learns the end of another member's log from its vote request or its {@link #question}.
    *
    * @param voters all since the committed configuration: a leader that removes itself goes on until
    *     that is committed, and counts what this member acknowledged before it lost the record
@@ -110,9 +107,8 @@ final class LossRecovery {
   }
 
   /**
-   * The leader that may still count this member's acknowledgement has the record itself, and its
-   * messages to this member before the restart do not arrive: so it never says that it lacks the
-   * record.
+   * Abandons the record once all other voters lack it. That is safe: a leader that may still count
+   * this member's acknowledgement has the record, and its pre-restart messages never arrive.
    */
   private void told(String from, LogEnd end, Collection<String> voters) {
     Optional<LostRecord> lost = log.lost();

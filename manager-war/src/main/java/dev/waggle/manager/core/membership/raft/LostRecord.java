@@ -1,22 +1,23 @@
 package dev.waggle.manager.core.membership.raft;
 
 /**
- * The last record of a member's log, which it held and cannot read any more (R14).
+ * The last record of a member's log, which it held and cannot read any more ({@link RaftRules}
+ * R14).
  *
- * @param term of its entry; {@link #UNKNOWN} if nothing tells it
+ * @param term of its entry; {@link #UNKNOWN} if it cannot be determined
  * @param voters whether it was, or may have been, a list of voters
- * @param name by which the operator accepts the loss, once
+ * @param name the value for {@code --accept-cut}, valid for this loss only
  */
 public record LostRecord(long index, long term, boolean voters, String name) {
   /** Later than any term. */
   public static final long UNKNOWN = Long.MAX_VALUE;
 
-  /** Whether it is this one, noted by a start that was killed before it had cut the log. */
+  /** Recognizes a loss recorded by an earlier start that crashed before truncating the log. */
   public boolean isSameAs(LostRecord other) {
     return index == other.index && term == other.term;
   }
 
-  /** Whether a log that ends there lacks it for certain: terms never go down in a log. */
+  /** Returns whether a log with this end certainly lacks the record. Terms never decrease. */
   public boolean isBehind(long lastTerm, long lastIndex) {
     return term > lastTerm || (term == lastTerm && index > lastIndex);
   }

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Who leads, and whether it still does: the elections, and a leader's heartbeats with the reads
- * that they confirm. Tells the {@link Replicator} its role, and passes it the messages of the
- * present term. Confined to the node's thread.
+ * Manages a member's Raft role: elections and, on the leader, heartbeats and the reads that they
+ * confirm. Tells the {@link Replicator} its role, and passes it the messages of the present term.
+ * Confined to the node's thread.
  *
  * <pre>
  * follower  --no leader, may stand, time is up-->  pre-vote  --majority-->  candidate (term + 1)
@@ -30,15 +30,15 @@ final class Mandate {
   private final ReadRounds reads = new ReadRounds();
   private final Informed informed = new Informed();
 
-  /** While this member leads. */
+  /** Present while this member leads. */
   private Optional<Heartbeats> heartbeats = Optional.empty();
 
   private long firstOfTerm;
 
-  /** In the node's time. */
+  /** When the leader's last message arrived, in real time. */
   private long leaderHeardAt;
 
-  /** The node's time. */
+  /** Real time, in the node's milliseconds. */
   private long time;
 
   /** The {@link AwakeClock}'s time, for elections and heartbeats. */
@@ -111,7 +111,7 @@ final class Mandate {
       receiveInTerm(from, message);
     } else if (message instanceof RaftMessage.Append
         || message instanceof RaftMessage.InstallSnapshot) {
-      // The library would not tell a leader of an older term.
+      // Tell the old leader of the new term, which jgroups-raft does not do.
       outbox.send(
           from, new RaftMessage.AppendAnswer(log.currentTerm(), false, log.lastAppended(), 0));
     }
@@ -152,10 +152,10 @@ final class Mandate {
 
   private void answered(Heartbeats mine, String from, RaftMessage.AppendAnswer m) {
     long before = mine.majorityAnsweredAt();
-    // A released manager that refuses a heartbeat of an older term repeats the round of that term.
+    // Ignore a refusal's round: released versions echo it even for a heartbeat of an older term.
     mine.answered(now, from, m.accepted() ? m.round() : 0);
     if (mine.majorityAnsweredAt() > before) {
-      timeout.waited(time, now - before); // what one slow member does is no measure of the others
+      timeout.waited(time, now - before); // measure the majority, not one slow member
     }
     informed.answered(time, from);
     replicator.answered(time, from, m);
@@ -204,11 +204,14 @@ final class Mandate {
     } else if (mine.takeCutOff(now).filter(voter -> cedes(mine, voter)).isPresent()) {
       resign(time);
     } else if (!answers() && mine.isOld(now) && elections.hasQuorumWithout(me)) {
-      resign(time); // the control plane's limit for a commit begins only after the first one
+      resign(time); // the control plane's commit timeout starts only after the first commit
     }
   }
 
-  /** R18. */
+  /**
+   * Returns whether to step down for a member that reaches the cut-off voter ({@link RaftRules}
+   * R18).
+   */
   private boolean cedes(Heartbeats mine, Heartbeats.CutOff voter) {
     return replica.voters().containsAll(List.of(voter.reportedBy(), voter.raftId()))
         && replicator.held(voter.reportedBy()) >= log.commitIndex()
@@ -216,7 +219,7 @@ final class Mandate {
         && rules.cedes(now, mine.answeredAt().get(voter.raftId()), timeout.limit());
   }
 
-  /** Only while it {@link #answers}. */
+  /** Queues a read. Requires {@link #answers}. */
   void read(Callback<Long> done) {
     reads.add(done);
   }
@@ -258,7 +261,7 @@ final class Mandate {
     tellReachable(mine);
   }
 
-  /** The library counts the leader before it appends, so a new list must count already (R9). */
+  /** Updates the voters first, as jgroups-raft counts the leader's ack before appending (R9). */
   void append(long time, List<LogEntry> own) {
     replica.history().appended(log.lastAppended() + 1, own);
     replicator.append(time, own);
@@ -298,7 +301,7 @@ final class Mandate {
     return heartbeats.isPresent();
   }
 
-  /** Whether it leads and has applied the first entry of its term. */
+  /** Returns whether this member leads and has applied the first entry of its term. */
   boolean answers() {
     return leads() && replica.applied() >= firstOfTerm;
   }

@@ -8,9 +8,9 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
- * Proposals that wait for their entry. A draft is not in the log yet and fails as such; a pending
- * one is answered by the log's term at its index once that is applied, or becomes unknown with time
- * once its leadership is over. Confined to the node's thread.
+ * Tracks proposals until their outcome is known. A draft is not in the log yet, so its failure is
+ * definite. A pending proposal succeeds if the entry applied at its index has its term. After a
+ * loss of leadership it times out as unknown. Confined to the node's thread.
  */
 final class PendingProposals {
   private record Draft(LogEntry entry, long deadline, Callback<CommittedEntry> done) {}
@@ -29,7 +29,7 @@ final class PendingProposals {
     return !drafts.isEmpty();
   }
 
-  /** All drafts as one append that begins at an index; they are pending from here on. */
+  /** Returns all drafts as entries from index {@code first} on, and makes them pending. */
   List<LogEntry> take(long first) {
     List<LogEntry> entries = new ArrayList<>();
     long index = first;
@@ -41,7 +41,7 @@ final class PendingProposals {
               new Pending(
                   draft.entry().term(), draft.entry().internal(), draft.deadline(), draft.done()));
       if (earlier != null) {
-        unknown(index, earlier); // of an earlier term of this leader, and cut since
+        unknown(index, earlier); // from an earlier term, and truncated since
       }
       index++;
     }
@@ -49,7 +49,7 @@ final class PendingProposals {
     return entries;
   }
 
-  /** Those of such a term; the others wait on. */
+  /** Fails the drafts whose term matches. */
   void failDrafts(LongPredicate ofTerm, Supplier<? extends RuntimeException> why) {
     if (drafts.isEmpty()) {
       return;
@@ -59,7 +59,7 @@ final class PendingProposals {
     failed.forEach(d -> d.done().failed(why.get()));
   }
 
-  /** Answers those up to an index. */
+  /** Answers the pending proposals up to the applied index. */
   void applied(long upTo, RaftRules.LogView log) {
     while (!pending.isEmpty() && pending.firstKey() <= upTo) {
       Map.Entry<Long, Pending> next = pending.pollFirstEntry();
@@ -70,7 +70,7 @@ final class PendingProposals {
   private static void answer(long index, Pending mine, RaftRules.LogView log) {
     long term = log.termAt(index);
     if (index <= log.base()) {
-      unknown(index, mine); // it came within a snapshot: nobody can tell what stood there
+      unknown(index, mine); // a snapshot covers the index, so the entry's term is unknown
     } else if (mine.term() == term) {
       mine.done().done(new CommittedEntry(index, term));
     } else {
@@ -83,8 +83,8 @@ final class PendingProposals {
   }
 
   /**
-   * A slow commit is no unknown one: the control plane would have to end the term for it. It has
-   * its own limits for clients and for the quorum. A change of the voters has only this one.
+   * Times out voter changes, and proposals of terms that this member no longer leads. Others keep
+   * waiting: an unknown outcome would end the term, and the control plane has its own timeouts.
    *
    * @param leadsIn whether this member still leads in a term
    */

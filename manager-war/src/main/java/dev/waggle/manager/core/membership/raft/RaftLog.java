@@ -5,8 +5,8 @@ import java.util.Optional;
 
 /**
  * The log of one member, with its term and vote. Every change but the commit index is durable when
- * the call returns; a change that fails throws, and so does each one after it. What breaks a rule
- * of Raft is an {@link AssertionError}, since the caller holds the rules.
+ * the call returns; a change that fails throws, and so does each one after it. A call that violates
+ * the {@link RaftRules} is a bug, and throws {@link AssertionError}.
  */
 public interface RaftLog extends RaftRules.LogView {
   long currentTerm();
@@ -14,20 +14,16 @@ public interface RaftLog extends RaftRules.LogView {
   /** The raft id that this member voted for in the current term. */
   Optional<String> vote();
 
-  /** Term and vote in one record. The term never goes down, a vote never changes. */
+  /** Stores term and vote atomically. The term never decreases, and a vote never changes. */
   void vote(long term, Optional<String> candidate);
 
-  /** Not durable; never goes back and never beyond the last entry. */
+  /** Sets the commit index, not durably. It never decreases or passes the last entry. */
   void commitIndex(long index);
 
   /** The entry at an index from {@link #base} + 1 to {@link #lastAppended}. */
   LogEntry entry(long index);
 
-  /**
-   * All of them or none.
-   *
-   * @param index that of the first one, the next after the last entry
-   */
+  /** Appends the entries atomically. {@code index} must be {@link #lastAppended} + 1. */
   void append(long index, List<LogEntry> entries);
 
   /** Drops the entry at that index and what follows; nothing if there is none. */
@@ -50,21 +46,17 @@ public interface RaftLog extends RaftRules.LogView {
   void compact(StoredSnapshot own, long newBase);
 
   /**
-   * A leader's snapshot (R7): keeps what follows its index if our entry there has its term,
-   * otherwise begins anew behind it.
+   * Installs a leader's snapshot (R7). Later entries are kept if the local entry at its index has
+   * the same term. Otherwise the log restarts after the snapshot.
    */
   void install(StoredSnapshot received);
 
   /** The last record, if this member held it once and cannot read it any more (R14). */
   Optional<LostRecord> lost();
 
-  /** The log has matched a leader's: nothing is lost any more. */
+  /** Clears the lost record, once the log has been repaired from a leader. */
   void lossSettled();
 
-  /**
-   * This member goes on without the lost record, and its operator is told.
-   *
-   * @param why half a sentence
-   */
+  /** Gives up the lost record, and logs that for the operator, with the clause {@code why}. */
   void abandonLost(String why);
 }

@@ -8,9 +8,9 @@ public sealed interface RaftMessage {
   long term();
 
   /**
-   * Leader to member: entries behind (prevIndex, prevTerm); without entries a heartbeat.
+   * Leader to member: entries after (prevIndex, prevTerm); without entries a heartbeat.
    *
-   * @param round the newest round of ReadIndex (R13); the answer repeats it
+   * @param round the newest round of ReadIndex ({@link RaftRules} R13); the answer repeats it
    */
   record Append(
       long term, long prevIndex, long prevTerm, List<LogEntry> entries, long commit, long round)
@@ -21,7 +21,7 @@ public sealed interface RaftMessage {
   }
 
   /**
-   * @param index accepted: all up to it is held; refused: the highest that may still match
+   * @param index if accepted, the match index; if refused, the highest that may still match
    */
   record AppendAnswer(long term, boolean accepted, long index, long round) implements RaftMessage {}
 
@@ -29,7 +29,7 @@ public sealed interface RaftMessage {
   record InstallSnapshot(long term, StoredSnapshot snapshot) implements RaftMessage {}
 
   /**
-   * @param term the term stood for; in a pre-vote one that nobody has entered yet
+   * @param term the candidate's term; in a pre-vote, the term that it would enter
    */
   record VoteRequest(long term, long lastTerm, long lastIndex, boolean preVote)
       implements RaftMessage {}
@@ -37,10 +37,10 @@ public sealed interface RaftMessage {
   /**
    * @param term the voter's own term
    * @param roundTerm the term that was asked for
-   * @param lost the name of the record that the voter lost (R14), else empty; older members neither
-   *     tell nor read it
+   * @param lost the name of the record that the voter lost (R14), else empty; unknown to older
+   *     versions
    * @param end where its undamaged log ends (R21), if it is asked for a pre-vote and has no leader;
-   *     older members neither tell nor read it
+   *     unknown to older versions
    */
   record VoteAnswer(
       long term,
@@ -61,10 +61,6 @@ public sealed interface RaftMessage {
   /** A leader steps down on purpose: followers need not wait. */
   record Resigned(long term) implements RaftMessage {}
 
-  /**
-   * Member to leader: that voter asks for votes, and I reach all members (R18).
-   *
-   * @param voter the one that the leader may not reach
-   */
+  /** Member to leader: {@code voter} requests votes, and the sender reaches all members (R18). */
   record Unreached(long term, String voter) implements RaftMessage {}
 }

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 /**
  * One member of a group, as its users see it: proposals, reads, changes of the voters and its
  * status. {@link Mandate} decides who leads, and the {@link Replicator} replicates. No thread, no
- * clock, no network: the caller brings all events on one thread, with a time in milliseconds that
- * never goes back, and calls {@link #flush} after each run of events (R5, R6).
+ * clock, no network: the caller delivers all events on one thread, with a time in milliseconds that
+ * never goes back, and calls {@link #flush} after each batch of events ({@link RaftRules} R5, R6).
  */
 public final class RaftNode {
   /** A learner that lacks more committed entries would hold up the group as a voter. */
@@ -41,7 +41,7 @@ public final class RaftNode {
     mandate.start(now);
   }
 
-  /** From here on this member alone is the configuration (R11); before the first view. */
+  /** Makes this member the only voter (R11). Must be called before the first view. */
   public void forceAlone() {
     replica.history().force(log.lastAppended(), List.of(me));
   }
@@ -62,19 +62,19 @@ public final class RaftNode {
     settle(now);
   }
 
-  /** Until then an idle member needs no tick, unless an event comes; may lie in the past. */
+  /** Returns until when no tick is needed, unless an event arrives. May be in the past. */
   public long restsUntil() {
     return mandate.restsUntil();
   }
 
-  /** Time passes; call it at least every 50 ms, except while it {@linkplain #restsUntil rests}. */
+  /** Checks timeouts. Call it at least every 50 ms, except before {@link #restsUntil}. */
   public void tick(long now) {
     proposals.tick(now, this::answersIn);
     mandate.tick(now);
     settle(now);
   }
 
-  /** Enters a proposal into the next run; answered after it was applied here. */
+  /** Queues a proposal for the next flush. It is answered once it is applied here. */
   public void propose(long now, long term, byte[] payload, Callback<CommittedEntry> done) {
     if (answersIn(term)) {
       draft(now, new LogEntry(term, payload), done);
@@ -91,10 +91,7 @@ public final class RaftNode {
     read(term(), done);
   }
 
-  /**
-   * A read for a caller that knows this member as leader of that term; in a later one its knowledge
-   * may be old.
-   */
+  /** Like a read, but fails in a later term, where the caller's state may be outdated. */
   public void read(long term, Callback<Long> done) {
     if (answersIn(term)) {
       mandate.read(done);
@@ -157,7 +154,7 @@ public final class RaftNode {
     announce();
   }
 
-  /** The end of a run of events: one append with one force for all proposals of the run. */
+  /** Ends a batch of events: appends all its proposals with a single fsync. */
   public void flush(long now) {
     proposals.failDrafts(
         term -> !replica.rules().appends(term, term(), leads()), mandate::notLeading);
@@ -168,7 +165,7 @@ public final class RaftNode {
     mandate.confirmReads(now);
   }
 
-  /** Nothing is answered any more; all that waits is answered now. */
+  /** Stops leading, and fails all waiting requests. */
   public void close() {
     mandate.stopLeading();
     proposals.failDrafts(term -> true, mandate::notLeading);
@@ -181,7 +178,7 @@ public final class RaftNode {
     replica.snapshot(written);
   }
 
-  /** What follows from the entries that an event has applied. */
+  /** After each event, announces leadership changes and answers the applied proposals. */
   private void settle(long now) {
     announce(); // before the answers: a caller that waited may propose at once
     proposals.applied(replica.applied(), log);

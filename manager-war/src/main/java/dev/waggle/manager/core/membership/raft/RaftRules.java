@@ -7,20 +7,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of Raft as pure functions of a member's state and a request. The numbers are those of
- * the rules that the design keeps (docs/design/raft-rules.md); "the paper" is Ongaro's
- * dissertation. Each is a method of its own so that a test can switch it off by overriding it and
- * see what goes wrong.
+ * The rules of Raft as pure functions of a member's state and a request. The numbers R1 to R22
+ * refer to docs/design/raft-rules.md; "the paper" is Ongaro's dissertation. Each is a method of its
+ * own so that a test can switch it off by overriding it and see what goes wrong.
  */
 public class RaftRules {
-  /** All rules, as they are kept outside of tests. */
+  /** The production rules. */
   public static final RaftRules ALL = new RaftRules();
 
   RaftRules() {}
 
   /** What the rules need to know of a log; indexes from 1, term -1 where it is not known. */
   public interface LogView {
-    /** The log begins behind this index, whose term it still knows. */
+    /** Returns the index just before the first entry. Its term is still known. */
     long base();
 
     long lastAppended();
@@ -31,18 +30,18 @@ public class RaftRules {
   }
 
   /**
-   * What a follower makes of an append (R1).
+   * How a follower handles an append (R1).
    *
    * @param accepted whether the entry before the first one matched
-   * @param index accepted: exactly prev + count, all that may be claimed; refused: the highest
-   *     index that may still match
+   * @param index accepted: exactly prev + count, the most that may be acknowledged; refused: the
+   *     highest index that may still match
    * @param firstNew position of the first sent entry that the log does not hold; the count if there
-   *     is none. What the log has from there on is cut
+   *     is none. The log is truncated from there
    * @param commit the commit index afterwards
    */
   public record AppendPlan(boolean accepted, long index, int firstNew, long commit) {}
 
-  /** R1: entry by entry; a conflict cuts, what is there stays, and no more is claimed than sent. */
+  /** R1: keeps matching entries, truncates at a conflict, and acknowledges only what was sent. */
   public AppendPlan append(
       LogView log, long prevIndex, long prevTerm, List<Long> terms, long leaderCommit) {
     if (prevIndex > log.lastAppended()) {
@@ -64,7 +63,7 @@ public class RaftRules {
     return new AppendPlan(true, claim, firstNew, commit);
   }
 
-  /** What lies at or below the base is committed, so every leader has the same there. */
+  /** Entries up to the base are committed, so they match every leader's. */
   private static boolean holds(LogView log, long index, long term) {
     return index <= log.base() || log.termAt(index) == term;
   }
@@ -100,8 +99,8 @@ public class RaftRules {
   }
 
   /**
-   * R9: how many must hold an entry, if the leader is always counted. One that has removed itself
-   * goes on until that is committed, and is no part of the majority.
+   * R9: the acknowledgements needed to commit, including the leader's. A leader that has removed
+   * itself leads until that is committed, but is not part of the majority.
    */
   public int acknowledgementsNeeded(String leader, Collection<String> voters) {
     return majority(voters) + (voters.contains(leader) ? 0 : 1);
@@ -125,13 +124,13 @@ public class RaftRules {
     return voters.stream().filter(named::contains).count() >= majority(voters);
   }
 
-  /** What a candidate shows: the term it stands for and where its log ends. */
+  /** A candidate's term, and the end of its log. */
   record Candidacy(String raftId, long term, long lastTerm, long lastIndex, boolean preVote) {}
 
   /**
    * What a voter knows when it is asked.
    *
-   * @param heardLeader whether it leads or heard its leader recently (R12)
+   * @param heardLeader whether it leads or had recent contact with its leader (R12)
    * @param barred whether it may not vote at all (R15)
    */
   record Voter(
@@ -145,7 +144,7 @@ public class RaftRules {
   enum VoteReply {
     GRANT,
     REFUSE,
-    /** My log is the higher one: refuse and stand myself. */
+    /** The voter's log is newer, so it refuses and becomes a candidate itself. */
     REFUSE_AND_STAND
   }
 
@@ -168,7 +167,7 @@ public class RaftRules {
         || (mine.lastTerm() == asked.lastTerm() && mine.lastIndex() > asked.lastIndex());
   }
 
-  /** R4: an answer counts only for the very round that asked, while nothing else happened since. */
+  /** R4: a vote counts only for the round that requested it, and only if the term is unchanged. */
   boolean countsVote(
       long roundTerm, boolean roundIsPreVote, long currentTerm, long answeredTerm, boolean pre) {
     long expected = roundIsPreVote ? roundTerm - 1 : roundTerm;
@@ -176,9 +175,9 @@ public class RaftRules {
   }
 
   /**
-   * Whether a member may stand: a voter by its log may (R10 to R15). If its removal is in its log
-   * but not committed, it may be needed to commit that, and stands as well, without counting itself
-   * (4.2.2 of the paper).
+   * A member may be a candidate if its log lists it as a voter (R10 to R15). That holds until its
+   * removal is committed, since it may be needed for that commit. It then does not count its own
+   * vote (4.2.2 of the paper).
    */
   boolean mayStand(
       String me, Collection<String> newest, Collection<String> committed, boolean barred) {
@@ -186,16 +185,16 @@ public class RaftRules {
   }
 
   /**
-   * R19: whether a candidate asks that voter: it asks each one, reachable or not. Two that are well
-   * may not see each other yet when the leader between them fails; the answer makes them reachable.
+   * R19: a candidate asks every voter, reachable or not. Two healthy followers may not be connected
+   * when their leader fails; the answer makes them reachable.
    */
   boolean asks(String voter, Collection<String> reachable) {
     return true;
   }
 
   /**
-   * R7: never backwards, and not if the log has the snapshot's last entry: what follows that may be
-   * acknowledged.
+   * R7: a snapshot is not installed if it is older than the commit index, or if the log has its
+   * last entry: later entries may have been acknowledged.
    */
   public boolean installs(LogView log, long index, long term) {
     return index > log.commitIndex() && log.termAt(index) != term;
@@ -225,7 +224,7 @@ public class RaftRules {
     return Optional.empty();
   }
 
-  /** R12: a follower stops believing in a leader that it has not heard for so long. */
+  /** R12: a follower gives up its leader after this timeout without a message. */
   boolean leaderSilent(long now, long heardAt, long silence, int place, long stagger) {
     return now - heardAt > silence + place * stagger;
   }
@@ -249,12 +248,12 @@ public class RaftRules {
     return isQuorum(voters, answered);
   }
 
-  /** R14: a member that lost a record does not stand: others may have that record. */
+  /** R14: a member that lost a record cannot be a candidate: others may have that record. */
   boolean lacksRecord(Optional<LostRecord> lost) {
     return lost.isPresent();
   }
 
-  /** R14: it votes as if it still had the record, which may be acknowledged. */
+  /** R14: a member votes as if it still had its lost record, which may be acknowledged. */
   Voter votesWith(LostRecord lost, Voter mine) {
     return lost.isBehind(mine.lastTerm(), mine.lastIndex())
         ? new Voter(
@@ -271,16 +270,14 @@ public class RaftRules {
     return termOfCommit == leaderTerm && (claimed >= lost.index() || leaderTerm > lost.term());
   }
 
-  /**
-   * R20: what the file's end or zeros cut short was never complete, so that nobody was told of it.
-   */
+  /** R20: a record cut short by the end of the file or by zeros was never acknowledged. */
   public boolean wasNeverComplete(boolean cutShort) {
     return cutShort;
   }
 
   /**
    * R21: a lost record that none of the other voters has was never acknowledged. A lost list of
-   * voters is different: nobody can tell whom to ask.
+   * voters is different: without it, the voters to ask are unknown.
    *
    * @param lacking those whose undamaged log ends before it
    */
@@ -288,21 +285,21 @@ public class RaftRules {
     return !lost.voters() && !others.isEmpty() && lacking.containsAll(others);
   }
 
-  /** R15: with a raft id twice in the view nobody leads, stands or votes. */
+  /** R15: while a raft id is in the view twice, no member leads, is a candidate or votes. */
   boolean forbidsLeaders(boolean idTwiceInView) {
     return idTwiceInView;
   }
 
   /**
-   * R17: a member that was heard within the time of silence is reachable, also if no view shows it:
-   * the views come from a coordinator that may be cut off from one of two who hear each other.
+   * R17: a member that sent a message within the timeout is reachable, even outside the view. Views
+   * come from a coordinator, which may not reach a member that this one does.
    */
   boolean reachable(long now, long heardAt, long silence) {
     return isRecent(heardAt, now, silence);
   }
 
   /**
-   * R18: a leader that does not hear a voter steps down for a member that reaches all others: then
+   * R18: a leader that cannot reach a voter steps down for a member that reaches all others: then
    * every voter has a leader.
    *
    * @param answeredAt when the voter last answered this leader, if it ever did
@@ -312,9 +309,9 @@ public class RaftRules {
   }
 
   /**
-   * R22: a leader that lost its quorum for a while is elected again. It refuses the pre-votes of
-   * others for one silence from the first of them, in whatever term, and stands itself. With two
-   * voters each pause of one ends the term, and a manager that has just joined pauses often.
+   * R22: a leader that lost its quorum for a while is elected again. It refuses pre-votes of any
+   * term for one timeout after the first, and becomes a candidate itself. With two voters each
+   * pause of one ends the term, and a manager that has just joined pauses often.
    *
    * @param firstAskedAt when the first pre-vote came since it stood down
    */

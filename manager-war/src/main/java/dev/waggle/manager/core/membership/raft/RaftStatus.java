@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How one member stands, at one moment.
+ * A snapshot of one Raft member's status.
  *
  * @param leader the raft id of the leader, also if it is this member
  * @param voters the newest configuration in the log, committed or not
@@ -18,9 +18,8 @@ import java.util.stream.Collectors;
  * @param reachable raft ids in the view, this member included
  * @param lastTerm of the last entry, committed or not
  * @param held on the leader: per other member the last index it holds
- * @param lost per member that lost its last record (R14), as far as this one knows, the name by
- *     which the operator accepts that
- * @param silenceLimit how long it waits at the moment for others that say nothing
+ * @param lost the {@code --accept-cut} value of each member known to have lost its last record
+ * @param silenceLimit the current failure timeout
  * @param longestStall the longest time that one step of the log thread took so far
  * @param informedAt when it last had applied all that a leader had committed, in the milliseconds
  *     of its events
@@ -44,7 +43,6 @@ public record RaftStatus(
     OptionalLong informedAt,
     Optional<String> failure) {
 
-  /** What a member does in its group. */
   public enum Role {
     LEADER,
     FOLLOWER,
@@ -62,8 +60,8 @@ public record RaftStatus(
   }
 
   /**
-   * Those that would keep a majority if another one failed now. One that has not its seat yet may
-   * answer, but the others cannot go on with it.
+   * Returns the reachable committed voters. A voter whose addition is not committed may answer, but
+   * cannot be relied on for a quorum if another member fails.
    */
   public Set<String> standing() {
     return seated.stream().filter(reachable::contains).collect(Collectors.toUnmodifiableSet());

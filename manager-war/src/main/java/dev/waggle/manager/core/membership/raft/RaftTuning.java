@@ -4,16 +4,15 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
 /**
- * Times and limits of the log.
+ * The timeouts and limits of Raft.
  *
- * @param snapshotEntries a snapshot is made after so many entries (or 16 MB of payload)
- * @param slowFollowerEntries so many entries (at most 4 MB) stay in the log behind a snapshot
- * @param resendInterval between two heartbeats of a leader that is not idle; also the unit of
- *     repeating
- * @param silence a leader unheard, or a majority unanswered, for so long is lost
+ * @param snapshotEntries the entries between snapshots (or 16 MB of payload)
+ * @param slowFollowerEntries the entries (at most 4 MB) kept in the log after a snapshot
+ * @param resendInterval the heartbeat interval of a busy leader, and the unit of retries
+ * @param silence the base timeout for losing a leader or a majority
  * @param joinTimeout how long a first connection waits for others to answer
- * @param proposalTimeout when the outcome of a change of the voters becomes unknown, and that of a
- *     proposal if its leader has stepped down
+ * @param proposalTimeout the time after which an outcome is unknown: of a voter change, or of a
+ *     proposal whose leader has stepped down
  */
 @RecordBuilder
 public record RaftTuning(
@@ -25,7 +24,7 @@ public record RaftTuning(
     Duration proposalTimeout)
     implements RaftTuningBuilder.With {
 
-  /** What the measurements of the design recommend. */
+  /** The production values, chosen by measurement. */
   public static final RaftTuning DEFAULT =
       new RaftTuning(
           10_000,
@@ -45,8 +44,8 @@ public record RaftTuning(
   }
 
   /**
-   * Between two heartbeats of an idle leader. A third of the silence would count as a pause, and
-   * lengthen the timeout.
+   * Returns an idle leader's heartbeat interval. It stays below a third of the timeout, or the
+   * {@link AdaptiveTimeout} would count it as a pause and grow.
    */
   long idleIntervalMillis() {
     return Math.max(resendInterval.toMillis(), silence.toMillis() / 5);

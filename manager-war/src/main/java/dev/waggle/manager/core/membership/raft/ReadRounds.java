@@ -6,9 +6,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * ReadIndex (R13): a read notes the commit index, up to which a leader has always applied, and a
- * majority confirms the leader in a round that is sent after the read came. Reads that come while a
- * round is on its way wait for the next. Confined to the node's thread.
+ * ReadIndex ({@link RaftRules} R13): a read notes the commit index, up to which a leader has always
+ * applied, and a majority confirms the leader in a round that is sent after the read came. Reads
+ * that come while a round is on its way wait for the next. Confined to the node's thread.
  */
 final class ReadRounds {
   private List<Callback<Long>> waiting = new ArrayList<>();

@@ -20,7 +20,7 @@ public final class Replica {
   }
 
   /**
-   * @param rules all of them; a test leaves one out
+   * @param rules lets a test disable a rule
    */
   public Replica(
       RaftMember member,
@@ -56,12 +56,12 @@ public final class Replica {
     return history;
   }
 
-  /** The configuration that counts (R9). */
+  /** Returns the voters in effect ({@link RaftRules} R9). */
   public List<String> voters() {
     return rules.configuration(history, log.commitIndex());
   }
 
-  /** The newest configuration that no failure can take back. */
+  /** Returns the newest committed list of voters. */
   List<String> seated() {
     return history.at(log.commitIndex());
   }
@@ -114,13 +114,13 @@ public final class Replica {
     applied = index;
   }
 
-  /** The machine takes a leader's snapshot before the log does: that proves it to be whole. */
+  /** Loads a snapshot into the state machine. This validates it before the log stores it. */
   public void restore(StoredSnapshot snapshot) {
     machine.install(snapshot.index(), snapshot.term(), snapshot.state());
     applied = snapshot.index();
   }
 
-  /** The log begins anew behind the snapshot that the machine has just taken. */
+  /** Stores the snapshot that was just restored, and restarts the log after it. */
   public void keep(StoredSnapshot restored) {
     log.install(restored);
     restored.madeBy(machine.capture());

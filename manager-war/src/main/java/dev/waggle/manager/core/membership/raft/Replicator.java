@@ -12,10 +12,10 @@ public interface Replicator {
   /** Applies what the log knows to be committed; before any other call. */
   void load();
 
-  /** This member has won the log's present term. Nobody is reachable yet. */
+  /** Called when this member has won the current term. No member is reachable yet. */
   void lead();
 
-  /** This member does not lead; also after a failure. */
+  /** Stops leading. Also called after a failure, and on a member that does not lead. */
   void stepDown();
 
   /** On the leader: these members, voters and learners, get the log. */

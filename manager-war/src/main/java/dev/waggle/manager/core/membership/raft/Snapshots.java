@@ -28,7 +28,7 @@ final class Snapshots {
     return writing;
   }
 
-  /** Runs it as soon as no snapshot is being written. */
+  /** Runs the action as soon as no snapshot is being written. */
   void whenIdle(Runnable next) {
     if (writing) {
       waiting.add(next);
@@ -38,7 +38,7 @@ final class Snapshots {
   }
 
   /**
-   * Captures the state as of {@code index} now; it is encoded, encrypted and forced in the
+   * Captures the state as of {@code index} now; it is encoded, encrypted and fsynced in the
    * background, so that the log goes on meanwhile.
    */
   void begin(long index, List<String> voters, Supplier<byte[]> state) {
@@ -49,7 +49,7 @@ final class Snapshots {
 
   private void staged(StoredSnapshot own) {
     writing = false;
-    // A leader's snapshot may have overtaken it.
+    // A newer snapshot from the leader may have been installed meanwhile.
     if (own.index() > log.snapshotIndex()) {
       log.compact(own, tail(own.index()));
     }

@@ -45,7 +45,7 @@ public interface StateMachine {
   /** Replaces the state by that of a snapshot which contains the entries up to an index. */
   void install(long index, long term, byte[] snapshot);
 
-  /** The leader has changed; only hand that over. */
+  /** Called when the leader has changed. Must not block. */
   void leadership(Leadership leadership);
 
   /** The group has stopped (full or failed disk, broken invariant): one line says why. */

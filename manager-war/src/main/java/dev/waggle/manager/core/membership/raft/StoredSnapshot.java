@@ -5,8 +5,7 @@ import java.util.function.Supplier;
 
 /**
  * The state up to an index, as kept on disk and sent to a member that is too far behind. Its bytes
- * are made when somebody wants them: as long as the machine is near that state, they would be in
- * memory twice. Thread-safe.
+ * are encoded on demand, so that the state is not held in memory twice. Thread-safe.
  */
 public final class StoredSnapshot {
   private final long index;
@@ -17,7 +16,7 @@ public final class StoredSnapshot {
   /**
    * @param index the last index whose entry is contained
    * @param term the term of the entry at {@code index}
-   * @param voters the configuration at {@code index} (R9)
+   * @param voters the configuration at {@code index} ({@link RaftRules} R9)
    * @param state gives the machine's bytes, the same each time; on any thread
    */
   public StoredSnapshot(long index, long term, List<String> voters, Supplier<byte[]> state) {
@@ -30,7 +29,7 @@ public final class StoredSnapshot {
     this.state = state;
   }
 
-  /** With bytes that are never changed. */
+  /** Wraps encoded bytes, which must not be modified. */
   public StoredSnapshot(long index, long term, List<String> voters, byte[] state) {
     this(index, term, voters, () -> state);
   }
@@ -47,12 +46,12 @@ public final class StoredSnapshot {
     return voters;
   }
 
-  /** The machine's bytes; may take as long as encoding it. */
+  /** Returns the encoded state. This may encode it, which is slow. */
   public byte[] state() {
     return state.get();
   }
 
-  /** The machine has the state now, and gives the bytes from here on. */
+  /** Frees the bytes once the state machine has the state and can encode it again. */
   void madeBy(Supplier<byte[]> machine) {
     state = machine;
   }

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The configurations of a log by index (R9): the newest counts, committed or not. Internal entries
- * carry the whole list of voters, so that none depends on what was given at the start. Each term
- * begins with such an entry, which repeats the configuration.
+ * The configurations of a log by index ({@link RaftRules} R9): the newest counts, committed or not.
+ * Internal entries carry the whole list of voters, so that none depends on what was given at the
+ * start. Each term begins with such an entry, which repeats the configuration.
  */
 public final class VoterHistory {
   private static final int FORMAT = 1;
@@ -19,7 +19,7 @@ public final class VoterHistory {
   private final TreeMap<Long, List<String>> byIndex = new TreeMap<>();
 
   /**
-   * @param given the list of the identity file; stands until the log names one
+   * @param given the voters from the identity file, used until the log has a configuration
    */
   public VoterHistory(List<String> given) {
     byIndex.put(0L, List.copyOf(given));
@@ -40,7 +40,6 @@ public final class VoterHistory {
     }
   }
 
-  /** All of an append that begins at an index. */
   void appended(long first, List<LogEntry> entries) {
     long index = first;
     for (LogEntry entry : entries) {
@@ -52,7 +51,7 @@ public final class VoterHistory {
     byIndex.tailMap(index, true).clear();
   }
 
-  /** The configuration becomes this one for now, whatever the log says (R11: forced cluster). */
+  /** Overrides the log's configuration, for --force-new-cluster (R11). */
   void force(long lastIndex, List<String> voters) {
     byIndex.put(lastIndex, List.copyOf(voters));
   }
@@ -77,7 +76,7 @@ public final class VoterHistory {
     return all;
   }
 
-  /** As {@link #at}, but nobody where only the given list would stand. */
+  /** Like {@link #at}, but empty if only the identity file's list applies. */
   List<String> inLogAt(long index) {
     return byIndex.floorKey(index) == 0 ? List.of() : at(index);
   }

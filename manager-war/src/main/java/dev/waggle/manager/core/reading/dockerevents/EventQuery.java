@@ -17,12 +17,12 @@ public record EventQuery(
   private static final Pattern SECONDS = Pattern.compile("([+-]?\\d{1,18})(?:\\.(\\d{1,18}))?");
   private static final long FARTHEST_SECOND = 253_402_300_800L;
 
-  /** Go's zero time, which clients send for none. */
+  /** Go's zero time, which clients send to mean "not set". */
   private static final Instant NO_TIME = Instant.parse("0001-01-01T00:00:00Z");
 
   private static final Set<String> ONLY_OF_A_SWARM = Set.of("service", "node", "secret", "config");
 
-  /** Docker compares each with the id and the name, whatever the event's type is. */
+  /** Docker matches these filters against the id and the name, whatever the event's type. */
   private static final List<String> OBJECT_KEYS =
       List.of(
           "service",
@@ -42,7 +42,7 @@ public record EventQuery(
   /**
    * Reads the parameters; a time is {@code seconds[.fraction]} since 1970, or empty.
    *
-   * @throws RejectedException in Docker's words
+   * @throws RejectedException with Docker's message
    */
   public static EventQuery parse(String since, String until, Map<String, List<String>> filters) {
     Optional<Instant> from = time("since", since);
@@ -76,7 +76,7 @@ public record EventQuery(
         .filter(time -> !time.equals(NO_TIME));
   }
 
-  /** Whether it asks for events from before the request. */
+  /** Returns whether the query asks for past events. */
   public boolean replays() {
     return since.isPresent() || until.isPresent();
   }
@@ -93,7 +93,6 @@ public record EventQuery(
     return any("scope", "local"::equals) && any("type", type -> !ONLY_OF_A_SWARM.contains(type));
   }
 
-  /** Whether it passes the filters. */
   public boolean matches(SwarmEvent event) {
     return any("scope", "swarm"::equals)
         && any("type", event.type()::equals)

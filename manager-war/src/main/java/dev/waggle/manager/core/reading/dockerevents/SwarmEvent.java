@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param type {@code service}, {@code node}, {@code network}, {@code secret} or {@code config}
  * @param action {@code create}, {@code update} or {@code remove}
- * @param time the leader's wall clock, so all managers tell the same
+ * @param time the leader's wall clock, so it is the same on all managers
  */
 public record SwarmEvent(
     String type, String action, String id, Map<String, String> attributes, Instant time) {

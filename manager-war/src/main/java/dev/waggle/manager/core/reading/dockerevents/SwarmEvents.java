@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The events of a change. Tasks make none, nor does what only managers know of an object. */
+/** Derives Docker events from state changes. Tasks and internal bookkeeping cause none. */
 public final class SwarmEvents {
   private static final int LONGEST_VALUE = 1_000;
   private static final String UPDATE = "update";
@@ -33,7 +33,7 @@ public final class SwarmEvents {
   }
 
   /**
-   * Those of one entry, in its order.
+   * Returns the events of one log entry, in order.
    *
    * @param seenAt the time for an entry that does not say when it was decided
    */
@@ -43,7 +43,7 @@ public final class SwarmEvents {
     return made.events;
   }
 
-  /** Those that lead from one state to a later one, for entries that came as a snapshot. */
+  /** Returns the events between two states, for changes that arrived as a snapshot. */
   public static List<SwarmEvent> between(ClusterState before, ClusterState after, Instant seenAt) {
     SwarmEvents made = new SwarmEvents(seenAt);
     Map<String, StoredObject> old = objects(before);
@@ -176,7 +176,7 @@ public final class SwarmEvents {
     attributes.put("name", name);
     attributes.replaceAll(
         (key, value) -> value.substring(0, Math.min(value.length(), LONGEST_VALUE)));
-    // A nanosecond apart, so that a client can go on after any of them.
+    // Space events a nanosecond apart, so that a client can resume after any of them.
     events.add(
         new SwarmEvent(type, action, object.key(), attributes, time.plusNanos(events.size())));
   }

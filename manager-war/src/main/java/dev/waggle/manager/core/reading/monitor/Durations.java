@@ -14,7 +14,7 @@ public final class Durations {
 
   public static final Durations NONE = new Durations(new long[LIMIT_MILLIS.length + 1], 0);
 
-  /** The last one counts those above all limits. */
+  /** The count per bucket. The last bucket is for durations above all limits. */
   private final long[] counts;
 
   private final double seconds;
@@ -34,7 +34,7 @@ public final class Durations {
     return new Durations(more, seconds + nanos / 1e9);
   }
 
-  /** Its lines in a scrape, each with these labels. */
+  /** Returns the histogram's Prometheus samples, each with these labels. */
   public List<Sample> samples(Map<String, String> labels) {
     List<Sample> samples = new ArrayList<>();
     long count = 0;

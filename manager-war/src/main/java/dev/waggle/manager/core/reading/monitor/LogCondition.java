@@ -16,7 +16,7 @@ import java.util.Optional;
  *     stored ones
  * @param stall for how long the Raft thread or the control loop has not finished a step
  * @param commits how long this manager's proposals took to commit
- * @param failedProposals those that did not
+ * @param failedProposals the number of proposals that did not commit
  */
 public record LogCondition(
     RaftStatus status,
@@ -26,12 +26,10 @@ public record LogCondition(
     Durations commits,
     long failedProposals,
     LogSpace space) {
-  /** Both threads take a step at least once a second. */
+  /** The Raft and control threads normally take a step at least once a second. */
   private static final Duration HUNG = Duration.ofSeconds(30);
 
-  /**
-   * Why it does not run. A thread that hangs in an fsync reports nothing, so its silence counts.
-   */
+  /** Returns why the log is not running. A stall counts, since a hung fsync reports no error. */
   Optional<String> failure() {
     if (status.failure().isEmpty() && stall.compareTo(HUNG) >= 0) {
       return Optional.of(
@@ -40,12 +38,12 @@ public record LogCondition(
     return status.failure();
   }
 
-  /** Why it has stopped, if nothing but a restart of the node opens it again. */
+  /** Returns why the log has stopped, if only a restart of the node can reopen it. */
   Optional<String> finalFailure() {
     return status.failure().filter(why -> space != LogSpace.EXHAUSTED);
   }
 
-  /** Voters that count for a quorum at this moment. One whose log is damaged does not. */
+  /** Returns the number of reachable voters with an undamaged log. */
   long reachable() {
     return status.standing().stream().filter(id -> !status.lost().containsKey(id)).count();
   }

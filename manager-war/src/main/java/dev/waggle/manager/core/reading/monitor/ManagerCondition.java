@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The condition of this node's manager at one moment. It is local knowledge, so monitoring gets an
  * answer without a leader.
  *
- * @param local this node's part in its swarm
+ * @param local this node's swarm status
  * @param log empty if none is open
  */
 public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
@@ -94,7 +94,7 @@ public record ManagerCondition(LocalSwarm local, Optional<LogCondition> log) {
     return metrics;
   }
 
-  /** Also one whose log is not open: a swarm of such managers must count as having no leader. */
+  /** Includes managers whose log is closed, so that they still report having no leader. */
   private boolean isManager() {
     Optional<String> self = local.nodeId().map(NodeId::value);
     return log.isPresent()

@@ -5,7 +5,6 @@ import java.util.Map;
 
 /** A metric family in Prometheus' sense: a name, and a value for each set of labels. */
 public record Metric(String name, Type type, String help, List<Sample> samples) {
-  /** What kind of value it has. */
   public enum Type {
     GAUGE,
     COUNTER,

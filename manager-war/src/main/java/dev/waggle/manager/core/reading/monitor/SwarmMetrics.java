@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 
 /** The metrics of the replicated state. Services and networks are judged as the console does. */
 final class SwarmMetrics {
-  /** So many get a label. Those in trouble come first, so that an alert can name them. */
+  /** Limits the labelled series. Unhealthy services come first, so that alerts can name them. */
   static final int MOST_SERVICES = 200;
 
   static final int MOST_NETWORKS = 100;
@@ -66,7 +66,7 @@ final class SwarmMetrics {
             "waggle_tasks",
             "Tasks by observed state, including those that are kept as history.",
             Stream.of(TaskState.values())
-                .filter(one -> one != TaskState.REMOVE) // only ever desired
+                .filter(one -> one != TaskState.REMOVE) // never an observed state
                 .map(one -> Sample.of("state", one.apiName(), tasks.getOrDefault(one, 0)))
                 .toList()));
   }

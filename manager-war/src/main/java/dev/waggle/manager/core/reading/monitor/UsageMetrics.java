@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What services and nodes use. Only the leader has these, and a missing figure has no sample. */
+/** Resource usage metrics. Only the leader has them, and unknown values are omitted. */
 public final class UsageMetrics {
   private static final double NANO = 1e9;
 

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Several commands as one. Each sees what those before it did. The first refusal refuses all, and
- * the draft of a refused command is dropped.
+ * Runs several commands atomically. Each sees the changes of the earlier ones. The first refusal
+ * refuses all, and the draft of a refused command is dropped.
  */
 public final class AllOrNone implements Command<AllOrNone.Results> {
   private final List<Command<?>> commands;
 
-  /** The results as text, in order. Its own text is what a repeated request is answered from. */
+  /** The results as text, in order. {@code toString} is stored to answer a retried request. */
   public record Results(List<String> texts) {
     @Override
     public String toString() {
@@ -26,7 +26,7 @@ public final class AllOrNone implements Command<AllOrNone.Results> {
     this.commands = commands;
   }
 
-  /** Of commands whose results have no comma in their text, such as ids. */
+  /** Combines commands. The text of their results, usually an id, must contain no comma. */
   public static AllOrNone of(List<? extends Command<?>> commands) {
     return new AllOrNone(List.copyOf(commands));
   }
@@ -49,7 +49,7 @@ public final class AllOrNone implements Command<AllOrNone.Results> {
     return Optional.of(new Results(List.of(result.split(",", -1))));
   }
 
-  /** The refusal of one among {@code count}, in plain text; the only one needs no number. */
+  /** Prefixes a refusal with the number of its request, unless there is only one request. */
   public static Rejection numbered(int number, int count, Rejection refusal) {
     String prefix = count == 1 ? "" : "request " + number + ": ";
     return new Rejection.ByEngine(kind(refusal), prefix + refusal.reason());

@@ -8,7 +8,7 @@ import java.util.function.Function;
  * A client's request, decided on the leader's control thread against the draft of the running
  * round.
  *
- * @param <R> what the client is answered once the round has committed
+ * @param <R> the result that the client gets once the round has committed
  */
 @FunctionalInterface
 public interface Command<R> {
@@ -16,16 +16,16 @@ public interface Command<R> {
   Verdict<R> decide(Draft draft, DecisionContext context);
 
   /**
-   * The result once more, for a request that comes again because its first answer was lost; empty
-   * if it cannot be told a second time.
+   * Rebuilds the result for a retried request whose first response was lost; empty if this command
+   * cannot do that.
    *
-   * @param result what the result's {@code toString} gave when the command was carried out
+   * @param result the {@code toString} of the original result
    */
   default Optional<R> again(String result) {
     return Optional.empty();
   }
 
-  /** The command with a result that can be told again: an id. */
+  /** Wraps a command whose result is an id, so that {@link #again} can rebuild it. */
   static <R> Command<R> of(Function<String, R> id, Command<R> command) {
     return new Command<>() {
       @Override
@@ -40,7 +40,7 @@ public interface Command<R> {
     };
   }
 
-  /** The same command, with its effects noted as those of {@code who}. */
+  /** Returns this command with its changes attributed to the caller {@code who}. */
   default Command<R> by(String who) {
     Command<R> asked = this;
     return new Command<>() {

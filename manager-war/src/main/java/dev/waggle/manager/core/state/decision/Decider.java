@@ -3,15 +3,15 @@ package dev.waggle.manager.core.state.decision;
 import dev.waggle.manager.core.state.Draft;
 
 /**
- * One job of the control plane: adds its changes to the draft and sees what those before it added.
+ * A reconciler of the control plane. It adds changes to the draft, and sees earlier deciders' ones.
  * Level-triggered: deciding twice on the same state changes nothing the second time.
  */
 public interface Decider {
   void decide(Draft draft, DecisionContext context);
 
   /**
-   * When, in cluster time, it wants to decide again though nothing has changed, beside the instants
-   * that the state itself names; {@link Long#MAX_VALUE} for never.
+   * Returns the cluster time at which to run again even if nothing changes, in addition to the
+   * deadlines stored in the state; {@link Long#MAX_VALUE} for never.
    */
   default long nextMillis() {
     return Long.MAX_VALUE;

@@ -24,12 +24,12 @@ public final class Features {
     return state.cluster().map(cluster -> cluster.bookkeeping().format()).orElse(BASE_FORMAT);
   }
 
-  /** Whether the state has the feature's format. One without a format is checked at each use. */
+  /** Returns whether the state's format covers the feature. False if it has no format number. */
   public static boolean isEnabled(ClusterState state, Feature feature) {
     return feature.hasFormat() && format(state) >= feature.format();
   }
 
-  /** Whether it is enabled, or could be now by any leader. */
+  /** Returns whether the feature is enabled, or all managers support enabling it. */
   public static boolean isAvailable(ClusterState state, Feature feature) {
     return refusal(state, feature).isEmpty();
   }
@@ -60,7 +60,7 @@ public final class Features {
   /**
    * Why {@link #require} would refuse.
    *
-   * @param self the node that runs this code, which needs to report nothing
+   * @param self the local node, which is known to support the feature
    */
   public static Optional<Rejection> refusal(ClusterState state, Feature feature, String self) {
     if (isEnabled(state, feature)) {

@@ -5,18 +5,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A write that another manager hands on to the leader. When its connection breaks before the
- * answer, that manager sends the same request again, to this leader or to the next; by the id it is
- * known again and carried out once.
+ * A write that a follower forwards to the leader. If the connection breaks before the response, the
+ * follower retries, possibly with the next leader. The id ensures that it is applied once.
  *
- * @param id chosen at random by the manager that forwards
+ * @param id chosen at random by the forwarding manager
  * @param repeated whether it may have been sent before
  */
 public record ForwardedRequest(String id, boolean repeated) {
   private static final String REPEATED = " repeated";
   private static final Pattern FORM = Pattern.compile("([0-9a-z-]{1,40})(" + REPEATED + ")?");
 
-  /** As it is told between managers; empty for what is in no such form. */
+  /** Parses the header value; empty if it is malformed. */
   public static Optional<ForwardedRequest> parse(String text) {
     Matcher matcher = FORM.matcher(text);
     return matcher.matches()

@@ -4,7 +4,7 @@ import dev.waggle.model.object.Node;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Nodes as a message lists them. */
+/** Formats a list of nodes for a message. */
 public final class NodeNames {
   private static final int MOST = 10;
 

@@ -8,12 +8,9 @@ public sealed interface Outcome {
   /** Committed without effect: a prior version or the term did not fit. */
   record Void(long index, String why) implements Outcome {}
 
-  /**
-   * It will never be in the log: refused before it was appended, or another term's entry took its
-   * place.
-   */
+  /** The proposal was refused before it was appended, or replaced by another term's entry. */
   record NotDone(String why) implements Outcome {}
 
-  /** Nobody here can tell whether it is in the log; never to be repeated blindly. */
+  /** The proposal may or may not be in the log, so it must not be retried blindly. */
   record Unknown(String why) implements Outcome {}
 }

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 public interface ProposalLog {
   /**
    * Appends the transaction to the log if this node leads in {@code tx.term()}. The outcome comes
-   * later, once, as an event on a thread of the log; the callee must only hand it over.
+   * later, once, as an event on a thread of the log; the callback must not block.
    *
    * <p>A transaction without effects is not written: it is committed, at an index that is applied
    * here, once a majority has confirmed after the call that this node leads in that term.

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.state.decision;
 
 import dev.waggle.manager.core.state.ClusterState;
 
-/** What requests call. Both calls block and are for request threads only. */
+/** Reads and changes the cluster state for API requests. Calls may block the request thread. */
 public interface Proposals {
   /**
    * Decides the command on the control thread and waits until its effects are committed and applied

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.state.decision;
 
 import dev.waggle.manager.core.state.Rejection;
 
-/** Carries a refusal from where it was decided to the one class that knows HTTP. */
+/** Carries a {@link Rejection} to the REST layer, which maps it to an HTTP response. */
 public final class RejectedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private final transient Rejection rejection;

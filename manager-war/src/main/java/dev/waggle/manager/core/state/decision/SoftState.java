@@ -4,14 +4,14 @@ import dev.waggle.manager.core.state.ClusterState;
 import java.util.Optional;
 
 /**
- * What only the leader knows: who has a session, who was heard when. It starts empty in each term
- * and is allowed to be lost. Touched by the control thread only.
+ * The leader's unreplicated state, such as sessions and heartbeat times. It starts empty in each
+ * term and may be lost. Confined to the control thread.
  */
 public interface SoftState {
-  /** Forgets everything: a term begins, and this node leads in it. */
+  /** Resets the soft state when this node starts to lead a term. */
   void newTerm(ClusterState state, long clusterMillis);
 
-  /** Checks the clock; called at every step, also while a proposal is under way. */
+  /** Checks timeouts. Called at every step, even while a proposal is in flight. */
   void tick(ClusterState state, long clusterMillis);
 
   /** Whether something came in since the last round on which a decision could depend. */

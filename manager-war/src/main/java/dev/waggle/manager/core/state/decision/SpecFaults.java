@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Faults of a spec as refusals. */
+/** Converts a spec's validation errors to rejections. */
 public final class SpecFaults {
   private SpecFaults() {}
 
   /**
-   * Ends a request whose spec is faulty, before anything waits for the leader.
+   * Rejects an invalid spec before the request is queued for the leader.
    *
    * @throws RejectedException with the fault, if there is one
    */
@@ -25,7 +25,7 @@ public final class SpecFaults {
         });
   }
 
-  /** The fault with the status and decoration of who finds it in Docker. */
+  /** Maps a violation to the status and message prefix that Docker uses for it. */
   public static Rejection rejection(Violation fault) {
     return switch (fault.kind()) {
       case BAD_PARAMETER -> Rejection.badParameter(fault.text());
@@ -40,7 +40,7 @@ public final class SpecFaults {
     return Rejection.invalidArgument(fault.text());
   }
 
-  /** Refuses the first faulty label that is not stored so already: older versions took any. */
+  /** Refuses the first invalid label that is new. Older versions stored labels unchecked. */
   public static Optional<Rejection> newLabel(
       List<LabelFault> sent, Supplier<List<LabelFault>> stored) {
     Set<LabelFault> known = sent.isEmpty() ? Set.of() : Set.copyOf(stored.get());

@@ -5,11 +5,11 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.model.task.TaskStatus;
 import java.util.OptionalLong;
 
-/** How deciders change a task: the new content with the round's stamps. */
+/** Changes a task's desired or observed state, and sets its timestamps from the round. */
 public final class Stamps {
   private Stamps() {}
 
-  /** The task with this desired state; one that is already desired higher stays as it is. */
+  /** Advances the desired state. A task that is already there or beyond is unchanged. */
   public static Task desired(Task task, TaskState desired, DecisionContext context) {
     if (!desired.isAfter(task.desiredState())) {
       return task;

@@ -6,12 +6,12 @@ import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StoredObject;
 import java.util.Optional;
 
-/** The check that an object is what a client saw, so that nobody's change is overwritten. */
+/** An optimistic lock: checks that an object is unchanged since the client read it. */
 public final class Unchanged {
   private Unchanged() {}
 
   /**
-   * Why the object must not be changed by one who saw this version; empty if none is named.
+   * Returns a conflict if the object has changed since the version, if one is given.
    *
    * @param what its kind and name, such as {@code service web}
    */
@@ -28,8 +28,8 @@ public final class Unchanged {
   }
 
   /**
-   * The progress of a rolling update gives the service new versions, and that is when people roll
-   * back. Every version after the one that the update was written over has the same spec.
+   * Ignores versions that only record a rolling update's progress, since users roll back just then.
+   * All versions since the start of the update have the same spec.
    */
   private static boolean onlyProgressed(Draft draft, StoredObject object, long seen) {
     return object instanceof Service service

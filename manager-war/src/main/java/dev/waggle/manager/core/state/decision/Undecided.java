@@ -6,8 +6,8 @@ import dev.waggle.manager.core.state.Rejection.StoreCode;
 import java.util.List;
 
 /**
- * Answers of a manager that has decided nothing, because it does not lead, or that cannot tell what
- * became of it. Whoever leads next may be asked.
+ * The rejections of a manager that does not lead, or does not know a request's outcome. The request
+ * may be retried with the next leader.
  */
 public final class Undecided {
   public static final Rejection NO_LEADER =
@@ -16,12 +16,12 @@ public final class Undecided {
           "The swarm does not have a leader. It's possible that too few managers are online. Make"
               + " sure more than half of the managers are online.");
 
-  /** It was not done. */
+  /** The request was not applied. */
   public static final Rejection LOST_LEADERSHIP =
       new ByStore(
           StoreCode.UNKNOWN, "raft: failed to process the request: node lost leader status");
 
-  /** It may have been done, or may yet be. */
+  /** The request may have been applied, or may still be. */
   public static final Rejection DEADLINE =
       new ByStore(StoreCode.DEADLINE_EXCEEDED, "context deadline exceeded");
 

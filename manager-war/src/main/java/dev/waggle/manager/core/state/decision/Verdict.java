@@ -3,7 +3,7 @@ package dev.waggle.manager.core.state.decision;
 import dev.waggle.manager.core.state.Rejection;
 import java.util.function.Function;
 
-/** The answer to a command or a question: its result, or why not. */
+/** The outcome of a command or query: a result or a rejection. */
 public sealed interface Verdict<R> {
   record Accepted<R>(R result) implements Verdict<R> {}
 
@@ -17,7 +17,7 @@ public sealed interface Verdict<R> {
     return new Refused<>(rejection);
   }
 
-  /** What {@code next} says of the result; a refusal stays what it is. */
+  /** Applies {@code next} to the result. A refusal is passed on unchanged. */
   default <T> Verdict<T> then(Function<R, Verdict<T>> next) {
     if (this instanceof Accepted<R> accepted) {
       return next.apply(accepted.result());
@@ -28,11 +28,7 @@ public sealed interface Verdict<R> {
     throw new AssertionError("unreachable: " + this);
   }
 
-  /**
-   * The result.
-   *
-   * @throws RejectedException with the refusal, for callers at the edge
-   */
+  /** Returns the result, or throws the rejection as a {@link RejectedException}. */
   default R orThrow() {
     if (this instanceof Accepted<R> accepted) {
       return accepted.result();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * All that the leader knows of usage at one moment. Immutable, so any thread may read it.
+ * A snapshot of the leader's resource usage data. Immutable, so any thread may read it.
  *
  * @param nowMillis cluster time
  * @param samples of each node, the newest first
@@ -27,7 +27,7 @@ public record Figures(
     Table<NodeId, Hour> nodeHours) {
   public static final Figures NONE = new Figures(0, Table.empty(), Table.empty(), Table.empty());
 
-  /** An older figure is missing. */
+  /** A sample older than this counts as missing. */
   public static final long FRESH_MILLIS = 30_000;
 
   public Figures at(long millis) {
@@ -50,14 +50,14 @@ public record Figures(
         .average();
   }
 
-  /** Of those of the tasks that have a figure. */
+  /** Summarizes the measure over the tasks that have a sample. */
   public LongSummaryStatistics summary(List<Task> tasks, Measure measure) {
     LongSummaryStatistics summary = new LongSummaryStatistics();
     tasks.forEach(task -> measure.of(use(task)).ifPresent(summary));
     return summary;
   }
 
-  /** Those that use something. The last word of a task on a lost node is "running", too. */
+  /** Returns the running tasks, except those on lost nodes, whose state is stale. */
   public static List<Task> running(ClusterState state, List<Task> tasks) {
     return tasks.stream()
         .filter(task -> task.state() == TaskState.RUNNING && task.serviceId().isPresent())

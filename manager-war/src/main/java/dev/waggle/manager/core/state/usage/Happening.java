@@ -12,7 +12,7 @@ import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 
-/** A change that explains a chart. Viewers read its text, so that quotes no error and no spec. */
+/** An event on a usage chart. Viewers see its text, so it quotes no error and no spec. */
 record Happening(ServiceId service, Optional<NodeId> node, Hour.Cause cause, String text) {
   static Optional<Happening> of(ClusterState state, ClusterEvent event) {
     StoredObject before = event.before().orElse(null);

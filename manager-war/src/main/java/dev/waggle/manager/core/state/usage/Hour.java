@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The last hour of a service or node. Times are cluster time, and lists begin with the oldest.
+ * A service's or node's resource usage in the last hour. Times are cluster time, and lists begin
+ * with the oldest.
  *
  * @param deployedMillis since when the figures are those of the present spec
  */
@@ -64,7 +65,7 @@ public record Hour(List<Point> points, List<Mark> marks, long deployedMillis) {
     }
   }
 
-  /** What a chart marks. When there are too many marks, they go in this order. */
+  /** The kinds of marks on a chart. Excess marks are dropped in this order. */
   public enum Cause {
     RESTART,
     SCALE,
@@ -72,7 +73,7 @@ public record Hour(List<Point> points, List<Mark> marks, long deployedMillis) {
   }
 
   /**
-   * @param more how many further ones its step has had of this cause
+   * @param more the number of further events with this cause in the same step
    */
   public record Mark(long atMillis, Cause cause, String text, int more) {}
 

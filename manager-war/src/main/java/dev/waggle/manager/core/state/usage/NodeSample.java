@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A node's report, with only what the node can know.
+ * A node's usage report, without implausible values and other nodes' tasks.
  *
- * @param atMillis cluster time of its arrival: no agent's clock counts
+ * @param atMillis the cluster time of its arrival; the agent's clock is not used
  */
 public record NodeSample(
     long atMillis, Use machine, Use size, Optional<DiskUse> disk, Map<TaskId, Use> tasks) {
-  /** 17,000 processors or 16 TB. No sum of such figures overflows. */
+  /** The largest plausible value: 17,000 CPUs or 16 TB. Sums of such values cannot overflow. */
   private static final long MOST = 1L << 44;
 
   static NodeSample of(ClusterState state, NodeId node, UsageReport report, long atMillis) {
@@ -52,7 +52,7 @@ public record NodeSample(
         });
   }
 
-  /** Only the autoscaler reads a sample that is not the newest. */
+  /** Keeps only autoscaled tasks, since only the autoscaler reads older samples. */
   NodeSample aged(ClusterState state) {
     Map<TaskId, Use> scaling = new HashMap<>(tasks);
     scaling

@@ -18,18 +18,18 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Collects the samples of agents, and the last hour. Confined to the control thread. */
+/** Collects agents' usage samples and an hour of history. Confined to the control thread. */
 public final class UsageBook {
-  /** So many services keep their hour, and as many nodes. */
+  /** The maximum number of services with a history, and likewise of nodes. */
   public static final int MOST_HOURS = 1_000;
 
   private static final long PERIOD_MILLIS = UsageReport.PERIOD.toMillis();
   private static final int KEPT_SAMPLES = 3;
 
-  /** With more, the tasks are summed only once for each step of the hour. */
+  /** With more tasks than this, usage is summed only once per step of the history. */
   private static final int FEW_TASKS = 5_000;
 
-  /** A sum that lacks more of its tasks is a gap: it would look like a drop in load. */
+  /** The share of tasks that a sum must cover. Less would look like a drop in load. */
   private static final double LEAST_MEASURED = 0.9;
 
   private Table<NodeId, List<NodeSample>> samples = Table.empty();
@@ -41,7 +41,7 @@ public final class UsageBook {
     return new Figures(nowMillis, samples, services, nodes);
   }
 
-  /** A node that reports too often is not heard. */
+  /** Stores a node's report. Reports that come too often are dropped. */
   public void take(ClusterState state, NodeId node, UsageReport report, long nowMillis) {
     List<NodeSample> all = new ArrayList<>(samples.get(node).orElse(List.of()));
     if (!all.isEmpty()) {
@@ -55,8 +55,8 @@ public final class UsageBook {
   }
 
   /**
-   * Adds to the hours if that is due, and forgets what is old or removed. A manager that leads
-   * again within the hour still has its earlier figures, with a gap.
+   * Extends the histories if that is due, and drops expired and removed entries. A manager that
+   * leads again within the hour still has its earlier figures, with a gap.
    */
   public void tick(ClusterState state, long nowMillis) {
     if (nowMillis < dueMillis || (samples.isEmpty() && services.isEmpty() && nodes.isEmpty())) {
@@ -79,7 +79,7 @@ public final class UsageBook {
     }
     for (Service service : state.services()) {
       Hour hour = known.serviceHours().get(service.id()).orElse(Hour.EMPTY).until(nowMillis);
-      // Without samples this manager may follow another, and miss a deployment.
+      // Without samples this manager may be a follower, which does not record deployments.
       if (known.samples().isEmpty() || service.bookkeeping().updateRun().isPresent()) {
         hour = hour.deployedAt(nowMillis + period);
       }
