@@ -37,7 +37,6 @@ record AgentConfig(
     }
   }
 
-  /** How tasks run. */
   enum Runtime {
     DOCKER("docker"),
     PROCESS("process");

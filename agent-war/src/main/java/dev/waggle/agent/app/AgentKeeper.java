@@ -15,7 +15,7 @@ final class AgentKeeper implements AutoCloseable {
   private static final long FIRST_PAUSE_MILLIS = 1_000;
   private static final long LONGEST_PAUSE_MILLIS = 60_000;
 
-  /** A loop that has run for so long does not fail again and again. */
+  /** A loop that has run this long resets the restart backoff. */
   private static final Duration WELL = Duration.ofMinutes(5);
 
   private final AgentConfig config;
@@ -26,7 +26,7 @@ final class AgentKeeper implements AutoCloseable {
   private long pauseMillis = FIRST_PAUSE_MILLIS;
   private volatile boolean closed;
 
-  /** Takes up what the process before this one kept; nothing happens before {@link #start}. */
+  /** Loads the state saved by the previous process. Nothing runs before {@link #start}. */
   AgentKeeper(AgentConfig config, AgentPorts ports) {
     this.config = config;
     this.ports = ports;
@@ -39,7 +39,7 @@ final class AgentKeeper implements AutoCloseable {
     loop.start();
   }
 
-  /** On the thread of the loop that has failed. */
+  /** Restarts the loop after a backoff. Runs on the failed loop's thread. */
   private void failed(Throwable fault) {
     Throwable last = fault;
     while (!closed) {
@@ -80,7 +80,7 @@ final class AgentKeeper implements AutoCloseable {
     }
   }
 
-  /** The machine shuts down. Blocks until the tasks are handed over, for a limited time. */
+  /** Hands the tasks over to other nodes at machine shutdown. Blocks for a limited time. */
   void handOver() {
     if (ports.condition().current().member()) {
       current().handOver();

@@ -45,21 +45,21 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The one thread that owns the core. Others only put what they have to tell into its inbox; it asks
- * the core what is to be done, and has it done by others.
+ * The agent's event loop, the only thread that touches the core. Other threads post events to its
+ * inbox. The loop passes them to the core, and hands the resulting work to other threads.
  */
 final class AgentLoop
     implements EngineLink.Listener, SwarmLink.Listener, EffectRunner.Outcomes, AutoCloseable {
   private static final Logger LOG = System.getLogger(AgentLoop.class.getName());
   private static final long MEMBERSHIP_MILLIS = 250;
 
-  /** While nothing is told and nothing is due, the tasks and the node are shown only so often. */
+  /** The interval between steps while there are no events and no deadlines. */
   private static final long IDLE_MILLIS = 1_000;
 
-  /** More than the farewell to the managers may take. */
+  /** How long close waits for the loop. It exceeds the timeout of the farewell. */
   private static final Duration END = Duration.ofSeconds(12);
 
-  /** So long the managers are told that the agent before this one has failed. */
+  /** How long the node's status reports that the previous loop has failed. */
   private static final long REMARK_MILLIS = TimeUnit.HOURS.toMillis(1);
 
   private final AgentConfig config;
@@ -90,11 +90,10 @@ final class AgentLoop
   private volatile boolean closed;
 
   /**
-   * Takes up what the loop before this one kept; nothing happens before {@link #start}.
+   * Loads the state saved by the previous loop. Nothing runs before {@link #start}.
    *
-   * @param remark what is shown of the node for a while, though it can run tasks
-   * @param failed told on the loop's thread, as the last thing, what ended it other than {@link
-   *     #close}
+   * @param remark a temporary note for the node's status; the node still runs tasks
+   * @param failed called last, on the loop's thread, if the loop ends other than by {@link #close}
    */
   AgentLoop(
       AgentConfig config,
@@ -125,7 +124,7 @@ final class AgentLoop
     this.epochs = new EpochChoice(config.dataDir(), tasks, swarm);
     runner.use(new DriverValues(swarm::secretValue));
     engine.recall(kept);
-    ports.networks().onReport(() -> inbox.add(() -> {})); // each turn ends by showing it
+    ports.networks().onReport(() -> inbox.add(() -> {})); // wakes the loop to publish the report
   }
 
   void start() {
@@ -162,17 +161,17 @@ final class AgentLoop
       fault = closed ? Optional.empty() : Optional.of(e);
     }
     boolean stops = fault.isEmpty();
-    // An interrupt that came later would end the farewell.
+    // Clear any interrupt from close(), or it would abort the farewell.
     synchronized (this) {
       if (Thread.interrupted()) {
         LOG.log(Level.DEBUG, "interrupted while busy; still telling the managers that it stops");
       }
     }
-    end(stops ? swarm::stop : swarm, engine, runner); // which ends the engine's watch
+    end(stops ? swarm::stop : swarm, engine, runner); // runner last: it closes the engine's watch
     fault.ifPresent(failed);
   }
 
-  /** Each of them, whatever becomes of the others: what lives on would act beside the next loop. */
+  /** Closes all parts even if one fails. A surviving part would interfere with the next loop. */
   private static void end(AutoCloseable... parts) {
     for (AutoCloseable part : parts) {
       try {
@@ -220,7 +219,7 @@ final class AgentLoop
     return Math.max(1, Math.min(pollMembershipAtMillis, turnAtMillis) - nowMillis());
   }
 
-  /** Returns whether something was found. */
+  /** Returns whether the membership files have changed. */
   private boolean pollMembership() {
     if (nowMillis() < pollMembershipAtMillis) {
       return false;
@@ -253,7 +252,7 @@ final class AgentLoop
         && now.filter(member.get()::isSameNode)
             .filter(m -> m.credentials().isEmpty())
             .isPresent()) {
-      return; // its key is just being sealed, or the process ends: the session goes on
+      return; // the key is being sealed, or the process is exiting: keep the session
     }
     if (now.isPresent() && !now.equals(member)) {
       now.get().credentials().ifPresent(shown -> dial(now.get(), shown));
@@ -296,7 +295,7 @@ final class AgentLoop
     wanted.addAll(more);
   }
 
-  /** Everything that a turn was told is written down at once: a force of the disk is dear. */
+  /** Performs the queued effects as one batch, because each fsync is expensive. */
   private void flush() {
     runner.use(self.supply(engine.facts(), tasks.work()));
     runner.use(volumes.core().mounts());
@@ -304,7 +303,7 @@ final class AgentLoop
     wanted.clear();
   }
 
-  /** Returns whether the node has a session and no trouble: then no time limit is running. */
+  /** Publishes the node's status. Returns true if all is healthy, so that the loop may idle. */
   private boolean show() {
     swarm.holds(tasks.work().highest());
     Optional<String> notReady =
@@ -359,7 +358,7 @@ final class AgentLoop
         .reduce((one, another) -> one + "; " + another);
   }
 
-  /** A member waits for its engine; a node in no swarm that has none is a mistake. */
+  /** Exits if a node outside any swarm finds no engine. A member waits for its engine. */
   private void requireEngineOfStranger() {
     if (config.exitOnFailure() && knowsMembership && member.isEmpty() && engine.neverAnswered()) {
       StartFailure.end(

@@ -14,9 +14,9 @@ import dev.waggle.protocol.NodeIdentity;
 import java.util.Optional;
 
 /**
- * Everything outside that the loop works with.
+ * The loop's external dependencies.
  *
- * @param dialer makes the way to the managers, again after each change of the certificate
+ * @param dialer creates the manager client, again after each change of the certificate
  */
 record AgentPorts(
     Engine engine,
@@ -29,7 +29,7 @@ record AgentPorts(
     UsageMeter meter,
     Optional<Storage> storage) {
 
-  /** Makes the way to the managers of a swarm. */
+  /** Creates a client for the managers of a swarm. */
   interface Dialer {
     /**
      * @throws dev.waggle.agent.adapter.managerlink.ManagerFailure if the certificate is unusable
@@ -37,10 +37,6 @@ record AgentPorts(
     Link dial(NodeIdentity identity, NodeCredentials credentials);
   }
 
-  /**
-   * A way to the managers.
-   *
-   * @param tls whom the node trusts on it
-   */
+  /** A manager client, with the trust root and issuer that it uses. */
   record Link(ManagerClient managers, TlsInfo tls) {}
 }

@@ -192,7 +192,7 @@ public class AgentWiring {
     return Hosting.shared() ? Guards.around(type, annotated) : annotated;
   }
 
-  /** A full disk must not keep the agent from its tasks. */
+  /** Only logs a failure: a full disk must not stop the agent from running its tasks. */
   private void listen(Path path, GateRequests requests) {
     Map<String, GateSocket.Endpoint> endpoints = new HashMap<>(requests.endpoints());
     endpoints.put(AgentSocket.CONDITION, body -> GateSocket.Answer.ok(condition.current()));
@@ -207,7 +207,7 @@ public class AgentWiring {
     }
   }
 
-  /** While classes can still be loaded: when the bean is destroyed that is over. */
+  /** Stops early, because classes can no longer be loaded when the bean is destroyed. */
   void stop(@Observes @BeforeDestroyed(ApplicationScoped.class) Object context) {
     stop();
     if (Hosting.shared()) {

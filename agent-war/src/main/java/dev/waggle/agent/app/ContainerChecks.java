@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
 
 /**
  * Inspects containers that may have changed, one inspection at a time for each. Confined to the
- * loop's thread, but for the methods of {@link Engine.Changes}.
+ * loop's thread, except for the methods of {@link Engine.Changes}.
  */
 final class ContainerChecks implements Engine.Changes {
   private final Engine engine;
@@ -26,7 +26,7 @@ final class ContainerChecks implements Engine.Changes {
   private final Set<TaskId> exited = new HashSet<>();
 
   /**
-   * @param unexpected told when a container that should run gets a signal or exits
+   * @param unexpected called when a container that should run gets a signal or exits
    */
   ContainerChecks(
       Engine engine,
@@ -68,7 +68,7 @@ final class ContainerChecks implements Engine.Changes {
         });
   }
 
-  /** The tasks that count as running only because the engine has yet to say why they exited. */
+  /** Returns the tasks whose exit event has arrived, but whose inspection is still pending. */
   Set<TaskId> unexplainedExits() {
     exited.removeIf(task -> running(task).isEmpty());
     return Set.copyOf(exited);
@@ -103,7 +103,7 @@ final class ContainerChecks implements Engine.Changes {
     try {
       return Optional.of(engine.inspect(ref));
     } catch (RuntimeException | Error e) {
-      return Optional.empty(); // checked again with all others
+      return Optional.empty(); // retried at the next poll
     }
   }
 

@@ -18,7 +18,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Answers a manager's calls about data: completely, or with the reason why not. Thread-safe. */
+/** Answers a manager's queries about local data with a full report or an error. Thread-safe. */
 final class DataCalls implements Standby.Callee {
   private static final Logger LOG = System.getLogger(DataCalls.class.getName());
   private static final int TIMEOUT_MILLIS = 5_000;

@@ -27,7 +27,7 @@ final class DiskWatch {
   private List<String> warnings = List.of();
   private long checkAtMillis = Long.MIN_VALUE;
 
-  /** Of one file system, in bytes. */
+  /** The free and total bytes of one file system. */
   record Space(long free, long size) {}
 
   DiskWatch(Path data, Function<Path, Optional<Space>> measure) {
@@ -35,7 +35,7 @@ final class DiskWatch {
     this.measure = measure;
   }
 
-  /** Empty for a directory that this process cannot see, as the engine's from a container. */
+  /** Returns empty for an invisible directory, such as the engine's from inside a container. */
   static Optional<Space> measure(Path directory) {
     OptionalLong free = DiskSpace.free(directory);
     return free.isEmpty()
@@ -43,7 +43,7 @@ final class DiskWatch {
         : Optional.of(new Space(free.getAsLong(), directory.toFile().getTotalSpace()));
   }
 
-  /** For the node's status. */
+  /** Returns the warnings for the node's status. */
   List<String> warnings(List<Path> ofEngine, long nowMillis) {
     if (nowMillis >= checkAtMillis) {
       checkAtMillis = nowMillis + EVERY_MILLIS;
@@ -54,7 +54,7 @@ final class DiskWatch {
 
   private List<String> check(List<Path> ofEngine) {
     List<String> found = new ArrayList<>();
-    Set<Long> sizes = new HashSet<>(); // tell the disks apart
+    Set<Long> sizes = new HashSet<>(); // one warning per disk, identified by its size
     for (Path directory : Stream.concat(Stream.of(data), ofEngine.stream()).toList()) {
       Optional<Space> space = measure.apply(directory);
       Optional<String> warning = space.flatMap(it -> warning(directory, it));

@@ -27,7 +27,7 @@ final class DriverValues {
   }
 
   /**
-   * The supply for one start of the task. Blocks.
+   * Returns the supply plus the driver secrets for one start of the task. Blocks.
    *
    * @throws ContentFault if a driver gives no value
    */

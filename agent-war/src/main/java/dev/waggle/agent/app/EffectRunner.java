@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The executor of the core's effects. It first writes the last version of each task to disk, then
- * starts the rest. What cannot be written holds up new tasks only, and for a minute: then they have
- * failed here. Confined to the loop's thread.
+ * starts the rest. A write failure delays only new tasks, which fail after a minute. Confined to
+ * the loop's thread.
  */
 final class EffectRunner {
   private static final Logger LOG = System.getLogger(EffectRunner.class.getName());
@@ -42,7 +42,7 @@ final class EffectRunner {
   private Optional<String> trouble = Optional.empty();
   private long retryAtMillis;
 
-  /** Hears how actions ended, on the thread of each. */
+  /** Receives the outcome of each action, on the thread that ran it. */
   interface Outcomes {
     void finished(TaskId task, TaskAction action, StepOutcome outcome);
   }
@@ -63,12 +63,12 @@ final class EffectRunner {
     this.outcomes = outcomes;
   }
 
-  /** Why nothing can be written down; empty if it can. */
+  /** Returns the error while the task store cannot be written. */
   Optional<String> trouble() {
     return trouble;
   }
 
-  /** Does these, after those that still wait. */
+  /** Performs the effects, after any that are still waiting for the disk. */
   void perform(List<Effect> effects, Optional<NodeId> node, long nowMillis) {
     unwritten.add(effects);
     if (unwritten.isEmpty()) {
@@ -109,7 +109,7 @@ final class EffectRunner {
     }
   }
 
-  /** Deletes first: that makes room. */
+  /** Saves the pending changes. Deletes come first, because they free disk space. */
   private void keep() {
     Map<TaskId, Optional<LocalTask>> tasks = unwritten.tasks();
     tasks.forEach(
@@ -137,12 +137,12 @@ final class EffectRunner {
       runner.askPatiently(() -> removeStray(new TaskRef(orphan.node(), orphan.task())));
     } else if (effect instanceof Effect.Store put) {
       LOG.log(Level.DEBUG, "task {0} is {1}", put.task().id(), put.task().state());
-    } else if (!effect.isKept() && !(effect instanceof Effect.Resync)) { // the loop has obeyed that
+    } else if (!effect.isKept() && !(effect instanceof Effect.Resync)) { // handled by the loop
       throw new AssertionError("no such effect: " + effect);
     }
   }
 
-  /** Once at a time, however often it is found meanwhile: a second signal may cut an end short. */
+  /** Allows one removal per task at a time: a second signal may abort a graceful shutdown. */
   private void removeStray(TaskRef stray) {
     if (removing.add(stray)) {
       try {

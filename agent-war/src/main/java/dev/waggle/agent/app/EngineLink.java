@@ -24,16 +24,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Keeps an eye on the engine: what it is, which containers changed, which there are. What it tells
- * is only that it is time to check; every check asks the engine anew. Confined to the loop's
- * thread.
+ * Monitors the engine's health, description and containers. Engine events are only hints: each one
+ * triggers a fresh query. Confined to the loop's thread.
  */
 final class EngineLink implements AutoCloseable {
   private static final Logger LOG = System.getLogger(EngineLink.class.getName());
   private static final long DESCRIBE_MILLIS = 20_000;
   private static final long RETRY_MILLIS = 1_000;
 
-  /** Short, because requests are lost meanwhile. A wrong doubt only shifts traffic for a second. */
+  /** Short, because requests are lost meanwhile. A false alarm only shifts traffic briefly. */
   private static final Duration DOUBTED_AFTER = Duration.ofMillis(250);
 
   private static final Duration AWAY_AFTER = Duration.ofSeconds(5);
@@ -58,14 +57,10 @@ final class EngineLink implements AutoCloseable {
   private long listAtMillis;
   private long pollAtMillis;
 
-  /**
-   * A watch that has begun.
-   *
-   * @param broken whether it has broken off, which may be told before it is known that it began
-   */
+  /** A started watch. Its {@code broken} flag may be set before the loop learns of the start. */
   private record Begun(Engine.Watch watch, AtomicBoolean broken) {}
 
-  /** Hears what was seen; on the loop's thread. */
+  /** Receives what the engine reports. Called on the loop's thread. */
   interface Listener {
     /** The task, if the node still has it. */
     Optional<LocalTask> task(TaskId id);
@@ -89,12 +84,12 @@ final class EngineLink implements AutoCloseable {
     this.checks = new ContainerChecks(engine, runner, loop, listener, this::ping);
   }
 
-  /** Tells the engine which containers were those of tasks that were kept. */
+  /** Registers the container ids of the stored tasks with the engine adapter. */
   void recall(Collection<LocalTask> kept) {
     kept.forEach(task -> recall(engine, task));
   }
 
-  /** Tells the engine which container the task is known to have, by its file or by the managers. */
+  /** Registers the container id from the task's status, if any, with the engine adapter. */
   static void recall(Engine engine, LocalTask task) {
     if (task.assigned().task().nodeId().isPresent()) {
       task.status()
@@ -105,7 +100,7 @@ final class EngineLink implements AutoCloseable {
     }
   }
 
-  /** What the engine is; empty until it has answered once. */
+  /** Returns the engine's description; empty until it has answered once. */
   Optional<EngineFacts> facts() {
     return facts;
   }
@@ -128,7 +123,7 @@ final class EngineLink implements AutoCloseable {
     return asked && facts.isEmpty();
   }
 
-  /** Whose containers are watched; empty for nobody's. */
+  /** Sets the node whose containers are watched; empty stops the watch. */
   void follow(Optional<NodeId> followed) {
     if (!followed.equals(node)) {
       close();
@@ -145,7 +140,7 @@ final class EngineLink implements AutoCloseable {
     ended.ifPresent(w -> runner.query(w.watch()::close));
   }
 
-  /** Begins what is due. */
+  /** Starts the periodic queries that are due. */
   void tick(long now, NodeTasks tasks) {
     if (!describing && now >= describeAtMillis) {
       describing = true;
@@ -177,7 +172,7 @@ final class EngineLink implements AutoCloseable {
     }
   }
 
-  /** On the runner's thread. At a boot the first answer may take long. */
+  /** Runs on a query thread. The first call skips the ping: at boot the engine may be slow. */
   private EngineFacts describe(boolean known) {
     refuses = false;
     try {
@@ -240,7 +235,7 @@ final class EngineLink implements AutoCloseable {
       return;
     }
     watch = Optional.of(begun);
-    pollAtMillis = 0; // what changed before the watch began was told to nobody
+    pollAtMillis = 0; // catch up on changes from before the watch began
   }
 
   private void broken(AtomicBoolean which) {
@@ -253,7 +248,7 @@ final class EngineLink implements AutoCloseable {
     ping();
   }
 
-  /** An engine that shuts down does not say so, and its event stream lasts until its end. */
+  /** Detects an engine shutdown, which sends no event and leaves the event stream open. */
   private void ping() {
     if (!pinging && trouble.isEmpty()) {
       pinging = true;

@@ -49,7 +49,7 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 final class EngineRunner implements AutoCloseable {
   private static final Logger LOG = System.getLogger(EngineRunner.class.getName());
 
-  /** How many changes the engine is asked for at once by any machine's node, if they are quick. */
+  /** The cap on concurrent short engine calls, however many CPUs the machine has. */
   private static final int MOST_CHANGES = 64;
 
   private static final int CHANGES_AT_ONCE = 16;
@@ -76,8 +76,8 @@ final class EngineRunner implements AutoCloseable {
   }
 
   /**
-   * @param atOnce how many containers are made or started at once, unless processors stand idle
-   * @param idle how long the processors have stood idle, as {@link StartLimiter} has it
+   * @param atOnce how many containers are created or started at once, unless CPUs are idle
+   * @param idle the CPUs' total idle time, for {@link StartLimiter}
    */
   EngineRunner(Engine engine, int atOnce, Supplier<Duration> idle) {
     this.engine = engine;
@@ -86,7 +86,7 @@ final class EngineRunner implements AutoCloseable {
     starts = new StartLimiter(Math.min(most, atOnce), idle);
   }
 
-  /** What the node has for its tasks from now on. */
+  /** Sets the node facts, secrets and configs for later actions. */
   void use(NodeSupply now) {
     supply = now;
   }
@@ -103,8 +103,8 @@ final class EngineRunner implements AutoCloseable {
   /**
    * Begins an action.
    *
-   * @param whenDone told the end exactly once, on a thread of the runner's, also after {@link
-   *     #cancel}; before that, the progress of a pull
+   * @param whenDone receives the outcome exactly once on a runner thread, even after {@link
+   *     #cancel}. Before that it may receive the progress of a pull.
    */
   void begin(LocalTask task, TaskAction action, Consumer<StepOutcome> whenDone) {
     Operation operation = new Operation(task.id(), whenDone);
@@ -127,24 +127,22 @@ final class EngineRunner implements AutoCloseable {
     }
   }
 
-  /**
-   * Breaks off the action that is under way for a task, if the engine lets itself be broken off.
-   */
+  /** Cancels the task's running action, unless a container start was already requested. */
   void cancel(TaskId task) {
     Optional.ofNullable(underWay.get(task)).ifPresent(Operation::cancel);
   }
 
-  /** Asks the engine something, on a thread of the runner's. */
+  /** Runs a short engine call on the pool for changes. */
   void ask(Runnable question) {
     changes.execute(question);
   }
 
-  /** Asks the engine how things are; kept apart, for what it answers decides what is done next. */
+  /** Runs a query on a separate pool, so that decisions never wait behind changes. */
   void query(Runnable question) {
     queries.execute(question);
   }
 
-  /** Asks the engine something that may wait for long. */
+  /** Runs a call that may block for long, on its own thread. */
   void askPatiently(Runnable question) {
     waits.execute(question);
   }
@@ -231,7 +229,7 @@ final class EngineRunner implements AutoCloseable {
     throw new AssertionError("not the engine's: " + action);
   }
 
-  /** The last part of an operation, once the {@link StartLimiter} lets it begin. */
+  /** Runs the last part of an operation once the {@link StartLimiter} grants a permit. */
   private void limited(Operation operation, Supplier<StepOutcome> call) {
     operation.run(
         changes,
@@ -310,7 +308,7 @@ final class EngineRunner implements AutoCloseable {
     }
   }
 
-  /** One action of one task, from its beginning to the word about its end. */
+  /** One action of one task, from its start until its outcome is reported. */
   private final class Operation {
     private final TaskId task;
     private final Consumer<StepOutcome> whenDone;
@@ -324,7 +322,7 @@ final class EngineRunner implements AutoCloseable {
       this.whenDone = whenDone;
     }
 
-    /** Does a part of it; {@code then} goes on if that succeeded. */
+    /** Runs one stage of the action, and {@code then} if it succeeds. */
     void run(ExecutorService threads, Supplier<StepOutcome> work, Runnable then) {
       threads.execute(
           () -> {
@@ -359,10 +357,10 @@ final class EngineRunner implements AutoCloseable {
     }
 
     /**
-     * From now on it is not broken off. An engine that was asked to start a container does so
-     * though nobody waits for it any more: a stop before that would find nothing to stop.
+     * Makes the action uncancellable. The engine completes a start even if the client disconnects,
+     * and a stop that overtakes it would find nothing to stop.
      *
-     * @throws EngineFailure if it is broken off already
+     * @throws EngineFailure if the action is already cancelled
      */
     synchronized void commit() {
       if (cancelled) {
@@ -390,7 +388,7 @@ final class EngineRunner implements AutoCloseable {
     return pool(name, most, most, new LinkedBlockingQueue<>());
   }
 
-  /** A thread for whatever is to be waited for. */
+  /** Returns an unbounded pool for blocking calls. */
   private static ExecutorService waiting(String name) {
     return pool(name, 0, Integer.MAX_VALUE, new SynchronousQueue<>());
   }
@@ -406,7 +404,7 @@ final class EngineRunner implements AutoCloseable {
             TimeUnit.SECONDS,
             queue,
             work -> Threads.daemon(name + "-" + number.incrementAndGet(), work),
-            new ThreadPoolExecutor.DiscardPolicy()); // after the end nobody waits for an answer
+            new ThreadPoolExecutor.DiscardPolicy()); // drops work submitted after close
     threads.allowCoreThreadTimeOut(true);
     return threads;
   }

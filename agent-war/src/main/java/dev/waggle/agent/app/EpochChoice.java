@@ -35,7 +35,7 @@ final class EpochChoice {
     this.steering = new EpochSteering(tasks);
   }
 
-  /** A manager of that later epoch answers. */
+  /** Records that a manager of a later epoch has answered. */
   void offered(long epoch, ManagerAddress by, Tick now) {
     steering.offered(epoch, by, now);
   }
@@ -45,7 +45,7 @@ final class EpochChoice {
     return steering.rejects(message, () -> RestoreFiles.refused(data, self));
   }
 
-  /** The leader of the session has spoken. */
+  /** Records a message from the session's leader. */
   void heard(NodeId self, Tick now) {
     OptionalLong epoch = steering.heard(now);
     if (epoch.isPresent()) {
@@ -57,7 +57,7 @@ final class EpochChoice {
     }
   }
 
-  /** Tells the session whom to ask. Returns what is to be stored if the node goes back. */
+  /** Picks the managers to follow. Returns the effects of going back to an earlier epoch. */
   List<Effect> steer(Optional<NodeIdentity> self, Tick now) {
     if (steering.isReadDue(self.isPresent(), now)) {
       steering.read(
@@ -77,7 +77,7 @@ final class EpochChoice {
     swarm.turnTo(manager);
   }
 
-  /** What the leader is told of a refused restore. */
+  /** Returns the status note that tells the leader of a refused restore. */
   Optional<String> remark() {
     return steering.remark(Instant.now());
   }

@@ -19,9 +19,9 @@ import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.faulttolerance.Timeout;
 
 /**
- * The managers behind time limits. There is no breaker: it would count what one manager does
- * against all of them, and {@code ManagerSession} goes on to the next one by itself. The stream of
- * assignments has no limit on its length; its silence is watched where it is read.
+ * Wraps the manager client in timeouts. It has no circuit breaker, which would count one manager's
+ * failures against all; {@code ManagerSession} moves on to the next manager by itself. The
+ * assignment stream has only the read timeout that its reader applies.
  */
 @ApplicationScoped
 public class GuardedManagers implements ManagerClient {
@@ -29,24 +29,24 @@ public class GuardedManagers implements ManagerClient {
   private static final long BEAT_MILLIS = 5_000;
   private static final long REPORT_MILLIS = 12_000 + SessionStepper.LONGEST_LEEWAY_MILLIS;
 
-  /** One of the session, its last word, and those of earlier ones that get no answer. */
+  /** Room for the current report, the farewell, and hung reports of earlier sessions. */
   private static final int REPORTS = 8;
 
   private volatile Optional<ManagerClient> managers = Optional.empty();
   private volatile Optional<Standby> standby = Optional.empty();
 
-  /** Sets how they are reached from now on; what is under way goes on as it began. */
+  /** Sets the client for later calls. Running calls keep the old one. */
   public void use(ManagerClient reached) {
     managers = Optional.of(reached);
   }
 
-  /** Drops the client: the JDK's has threads for as long as it is reachable. */
+  /** Drops the client. The JDK's HttpClient keeps its threads until it is garbage collected. */
   public void forget() {
     managers = Optional.empty();
     standby = Optional.empty();
   }
 
-  /** Sets who takes their calls, which outlast a change of the certificate. */
+  /** Sets the handler of calls from managers. It outlives a change of the certificate. */
   public void takeCalls(Standby by) {
     standby = Optional.of(by);
   }

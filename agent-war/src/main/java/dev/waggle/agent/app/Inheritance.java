@@ -17,7 +17,7 @@ enum Inheritance {
   UNKNOWN;
 
   /**
-   * @param now who the node is; empty if it is in no swarm, or if that is not known
+   * @param now the node's identity; empty if it is in no swarm, or if that is not known
    * @param hasEnded whether the end of that membership is on disk; an empty argument means any
    */
   static Inheritance of(

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 final class MachineShutdown {
   private static final Logger LOG = System.getLogger(MachineShutdown.class.getName());
 
-  /** For a loop that hangs or has failed. */
+  /** Ends the wait if the loop hangs or has failed. */
   private static final long LIMIT_MILLIS = Handover.LIMIT_MILLIS + 2_000;
 
   private final CountDownLatch over = new CountDownLatch(1);
@@ -36,7 +36,7 @@ final class MachineShutdown {
     return handover.isPresent();
   }
 
-  /** On the loop's thread. */
+  /** Advances the handover. Called on the loop's thread. */
   void step(
       NodeTasks tasks,
       NodeVolumes volumes,

@@ -9,7 +9,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 
-/** The watch on this node's membership. Confined to the loop's thread. */
+/** Polls the data directory for this node's membership. Confined to the loop's thread. */
 final class Membership {
   private static final Logger LOG = System.getLogger(Membership.class.getName());
 
@@ -17,9 +17,7 @@ final class Membership {
   private String stamp = "";
   private String complaint = "";
 
-  /**
-   * The node's identity, and the certificate that it shows the managers: none while it is locked.
-   */
+  /** The node's identity and TLS credentials. The credentials are empty while it is locked. */
   record Member(NodeIdentity identity, Optional<NodeCredentials> credentials) {
     boolean isSameNode(Member other) {
       return identity.nodeId().equals(other.identity.nodeId())
@@ -27,18 +25,14 @@ final class Membership {
     }
   }
 
-  /**
-   * What was found.
-   *
-   * @param member empty if the node is in no swarm
-   */
+  /** The result of a poll. {@code member} is empty if the node is in no swarm. */
   record Found(Optional<Member> member) {}
 
   Membership(NodeDirectory directory) {
     this.directory = directory;
   }
 
-  /** What is there now, if that changed since the last check; empty also if it cannot be read. */
+  /** Returns the membership if its files have changed; empty if unchanged or unreadable. */
   Optional<Found> poll() {
     try {
       String now = directory.stamp();
@@ -55,8 +49,8 @@ final class Membership {
   }
 
   /**
-   * Whether it is written down that this node is no longer that one, empty for any. That it is not
-   * found does not say so: then all goes on as before, and the next check asks again.
+   * Whether the data directory records the end of that membership, or of any if {@code node} is
+   * empty. A missing identity file is no proof: the node carries on, and the next poll rechecks.
    */
   boolean hasEnded(Optional<NodeId> node) {
     try {
@@ -80,7 +74,7 @@ final class Membership {
 
   /**
    * A node is a member from when its join is done until it begins to leave. In a rehearsal of a
-   * restore it is none, so that its containers, ports and network rules stay as they are.
+   * restore it is not a member, so that its containers, ports and network rules stay as they are.
    */
   private Optional<Member> member() {
     return directory

@@ -8,7 +8,7 @@ import dev.waggle.model.object.node.TlsInfo;
 import dev.waggle.model.spec.Resources;
 import java.util.Optional;
 
-/** What this node reports of itself. */
+/** Builds the description that this node reports to the managers. */
 final class NodeDescriber {
   private NodeDescriber() {}
 
@@ -23,7 +23,7 @@ final class NodeDescriber {
         Optional.empty());
   }
 
-  /** The same for the templates of tasks. */
+  /** Returns the node's values for task templates. */
   static NodeSupply.Facts facts(EngineFacts facts, AgentConfig config) {
     return new NodeSupply.Facts(
         hostname(facts, config),

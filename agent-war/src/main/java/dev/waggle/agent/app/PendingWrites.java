@@ -32,7 +32,7 @@ final class PendingWrites {
     }
   }
 
-  /** To be called often. */
+  /** Retries the failed writes if that is due. Call it often. */
   void retry(long nowMillis) {
     if (!pending.isEmpty() && nowMillis >= retryAtMillis) {
       retryAtMillis = nowMillis + RETRY_MILLIS;

@@ -7,7 +7,7 @@ import java.net.Socket;
 
 /**
  * A TCP port that is bound and not listened on: the kernel itself refuses a connect to it, which
- * says that the machine lives, whatever this process does.
+ * proves that the machine is up even if this process hangs.
  */
 final class ProbePort implements AutoCloseable {
   private final Socket bound = new Socket();
@@ -20,7 +20,7 @@ final class ProbePort implements AutoCloseable {
     }
   }
 
-  /** Host and port under which it is probed, on the host that others are told. */
+  /** Returns the probe address: the advertised host with this port. */
   String address(String advertise) {
     int colon = advertise.lastIndexOf(':');
     String host = colon < 0 ? advertise : advertise.substring(0, colon);

@@ -14,9 +14,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * What this node says of itself, to the managers and to the templates of its tasks. It is asked in
- * every turn of the loop and made anew only from other things than last time. Confined to the
- * loop's thread.
+ * Describes this node to the managers and to task templates. The loop asks in every iteration, so
+ * results are cached until an input changes. Confined to the loop's thread.
  */
 final class SelfDescription implements AutoCloseable {
   private final AgentConfig config;
@@ -29,7 +28,7 @@ final class SelfDescription implements AutoCloseable {
     this.config = config;
   }
 
-  /** How it introduces itself; empty while something of that is not known. */
+  /** Returns the message that opens a session; empty while an input is still unknown. */
   Optional<AgentMessage.Hello> hello(
       Optional<Member> member, Optional<Link> link, Optional<EngineFacts> facts) {
     return hello.from(
@@ -48,7 +47,7 @@ final class SelfDescription implements AutoCloseable {
         .withTrust(member.credentials().map(NodeCredentials::trust));
   }
 
-  /** What its tasks may use. */
+  /** Returns the node facts, secrets and configs that tasks may use. */
   NodeSupply supply(Optional<EngineFacts> facts, AssignedWork work) {
     return supply.from(
         List.of(facts, work),
@@ -64,7 +63,7 @@ final class SelfDescription implements AutoCloseable {
     probe.close();
   }
 
-  /** Something made of parts: the same parts, by identity, make the same. */
+  /** Caches a value until one of its inputs changes, compared by identity. */
   private static final class Made<T> {
     private List<Object> parts = List.of();
     private Optional<T> made = Optional.empty();

@@ -15,15 +15,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 
 /**
- * What one session's threads tell, on its way into the loop. What is still on its way when the
- * session is closed is not delivered: it belongs to a swarm that this node may have left, and would
- * be taken for word of the next one.
+ * Passes events from one session's threads to the loop. Events still queued when it is closed are
+ * dropped: the node may have left that swarm, and would mistake them for the next swarm's.
  */
 final class SessionMail implements SessionEvents, AutoCloseable {
   private final SwarmLink link;
   private final Executor loop;
 
-  /** What the session goes on to say once it is closed, while it says farewell. */
+  /** The node's state as frozen by close. The session still needs it to send its farewell. */
   private volatile Optional<Said> last = Optional.empty();
 
   private record Said(
@@ -37,7 +36,7 @@ final class SessionMail implements SessionEvents, AutoCloseable {
     this.loop = loop;
   }
 
-  /** From now on nothing is delivered, and the node says no news; on the loop's thread. */
+  /** Stops delivery and freezes the state that the session reads. Called on the loop's thread. */
   @Override
   public void close() {
     last =

@@ -9,11 +9,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Limits how many containers the engine makes or starts at once. Both are work for processors: more
- * of them than the node has processors only delay each other (a tenth more processor time for each,
- * measured; Docker's own swarm starts all at once). A start may also wait for something else, such
- * as a volume on a slow disk: more begin while processors are idle, and a start that takes long
- * does not count any more. Thread-safe.
+ * Limits how many containers the engine creates or starts at once. Both are CPU-bound, so more of
+ * them than CPUs only slow each other down (measured: 10% more CPU time each; Docker's swarm has no
+ * limit). A start may also wait for I/O, such as a slow volume. So extra starts are admitted while
+ * CPUs are idle, and a slow start stops counting towards the limit. Thread-safe.
  */
 final class StartLimiter {
   /** How often a waiting start checks the processors. */
@@ -21,7 +20,7 @@ final class StartLimiter {
 
   private static final double NANOS_PER_PROCESSOR = 1e9;
 
-  /** Idle for half a glance: of one processor, whatever their number. */
+  /** CPUs count as idle if their summed idle time exceeds half of the sample interval. */
   private static final int IDLE_SHARE = 2;
 
   /** A permit that is older than this does not count any more. */
@@ -36,7 +35,7 @@ final class StartLimiter {
   private Duration idleThen = Duration.ZERO;
 
   /**
-   * @param idle what the processors have stood idle so far, together; never falls
+   * @param idle the total idle time of all CPUs so far; never decreases
    */
   StartLimiter(int atOnce, Supplier<Duration> idle) {
     this(atOnce, idle, System::nanoTime);
@@ -49,11 +48,11 @@ final class StartLimiter {
   }
 
   /**
-   * How many may be under way at once: one for each processor of the node's, rounded up. Without a
-   * share, nodes on one machine would each start as many as the whole of it can bear.
+   * Returns the limit: the node's share of CPUs, rounded up. The share keeps several nodes on one
+   * machine from each using the whole machine's limit.
    *
-   * @param processors of the machine
-   * @param nanoCpus the node's share of them; empty for all, which count as two at least
+   * @param processors the machine's CPU count
+   * @param nanoCpus the node's share; empty for all CPUs, in which case the limit is at least two
    */
   static int atOnce(int processors, Optional<Long> nanoCpus) {
     return nanoCpus
@@ -61,7 +60,7 @@ final class StartLimiter {
         .orElse(Math.max(2, processors));
   }
 
-  /** One action under way. */
+  /** The permission for one create or start. */
   final class Permit {
     private final long began = nanoTime.getAsLong();
 
@@ -72,11 +71,7 @@ final class StartLimiter {
     }
   }
 
-  /**
-   * Waits until the caller may begin.
-   *
-   * @throws InterruptedException if the caller is to wait no longer; it has no permit then
-   */
+  /** Blocks until a permit is available. An interrupted caller gets none. */
   synchronized Permit take() throws InterruptedException {
     if (underWay.size() >= atOnce) {
       await();
@@ -86,7 +81,6 @@ final class StartLimiter {
     return permit;
   }
 
-  /** How many wait for a permit. */
   synchronized int waiting() {
     return waiting;
   }
@@ -114,7 +108,7 @@ final class StartLimiter {
     }
   }
 
-  /** Each glance lets one begin: what it does to the processors is seen by the next. */
+  /** Admits one extra start per sample, so that the next sample sees its load. */
   private boolean processorsIdle() {
     long past = nanoTime.getAsLong() - sampledAt;
     if (past < GLANCE.toNanos()) {

@@ -40,19 +40,17 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * The loop's side of the session: what the session's threads ask is published here, what they tell
- * comes over into the loop by {@link SessionMail}. All methods belong to the loop's thread, but for
- * those that say otherwise.
+ * The loop's side of the manager session. It publishes the state that the session's threads read,
+ * and receives their events through {@link SessionMail}. Methods run on the loop's thread unless
+ * noted otherwise.
  */
 final class SwarmLink implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SwarmLink.class.getName());
 
-  /**
-   * So long a process that stops may stay for it: until another leads, if its leader stops, too.
-   */
+  /** The farewell timeout at a stop. It allows for an election if the leader stops, too. */
   private static final Duration STOPPING = Duration.ofSeconds(8);
 
-  /** The tasks of a node that leaves wait so long for their stop. */
+  /** How long the farewell of a leaving node may delay stopping its tasks. */
   private static final Duration SHORTLY = Duration.ofSeconds(1);
 
   private static final Duration LEAVING = Duration.ofSeconds(30);
@@ -89,13 +87,13 @@ final class SwarmLink implements AutoCloseable {
 
   private record Sample(UsageReport report, long atMillis) {}
 
-  /** Hears what the managers say; on the loop's thread. */
+  /** Receives the managers' messages. Called on the loop's thread. */
   interface Listener {
     void sessionOpened();
 
     void told(ManagerMessage message);
 
-    /** A manager of a later epoch of the swarm answers. */
+    /** Called when a manager of a later epoch refuses the session. */
     void refusedByLaterEpoch(long epoch, ManagerAddress by);
 
     /** The managers say that this node is no longer part of the swarm. */
@@ -103,7 +101,7 @@ final class SwarmLink implements AutoCloseable {
 
     void acknowledged(List<TaskStatusUpdate> statuses);
 
-    /** Any thread. */
+    /** Callable from any thread. */
     long nowMillis();
 
     /** The network table that the node has; any thread. */
@@ -127,7 +125,7 @@ final class SwarmLink implements AutoCloseable {
     return current.isPresent();
   }
 
-  /** Begins to keep a session as this member, or goes on with it. */
+  /** Starts a session as this member, or keeps the current one if the client is unchanged. */
   void follow(Member member, ManagerClient reached) {
     List<ManagerAddress> remembered = rememberedManagers();
     Set<ManagerAddress> all = new LinkedHashSet<>();
@@ -184,8 +182,8 @@ final class SwarmLink implements AutoCloseable {
   }
 
   /**
-   * Ends the session and forgets the swarm. The managers are told, so that what ran here runs
-   * elsewhere at once; where nobody leads now, they are told until the node is in another swarm.
+   * Ends the session and forgets the swarm. Notifies the managers, so that they replace the tasks
+   * at once. Without a leader it retries in the background, until a timeout or the next join.
    */
   void leave() {
     boolean told = isHeardElsewhere();
@@ -225,19 +223,19 @@ final class SwarmLink implements AutoCloseable {
     ended.ifPresent(ManagerSession::close);
   }
 
-  /** Whether there is a manager that stays when this node goes. */
+  /** Whether the swarm has a manager other than this node. */
   private boolean isHeardElsewhere() {
     Optional<NodeId> self = hello.map(Hello::nodeId);
     return known.stream().anyMatch(manager -> !self.equals(Optional.of(manager.nodeId())));
   }
 
-  /** Ends the session without a word; the managers will miss its heartbeats. */
+  /** Ends the session without a farewell. The managers notice the missing heartbeats. */
   @Override
   public void close() {
     detached().ifPresent(ManagerSession::close);
   }
 
-  /** The session, from which nothing is delivered any more; it is still to be closed. */
+  /** Stops event delivery and returns the session, which the caller must close. */
   private Optional<ManagerSession> detached() {
     Optional<ManagerSession> ended = session;
     mail.ifPresent(SessionMail::close);
@@ -250,12 +248,12 @@ final class SwarmLink implements AutoCloseable {
     return ended;
   }
 
-  /** The highest fence that was taken. */
+  /** Sets the highest accepted fence. */
   void holds(Optional<Fence> fence) {
     highest = fence;
   }
 
-  /** Whether word from there counts; any thread. */
+  /** Whether a message with this fence is neither stale nor of a refused epoch; any thread. */
   boolean isHeard(Optional<Fence> from) {
     return from.map(
             offered -> AssignmentReducer.isAdmitted(highest, offered) && !isRefused(offered))
@@ -266,7 +264,7 @@ final class SwarmLink implements AutoCloseable {
     return hello.filter(self -> store.hasRefused(self.nodeId(), from.epoch())).isPresent();
   }
 
-  /** What the session's threads say of this node from now on. */
+  /** Sets the hello and heartbeat that the session's threads send from now on. */
   void publish(Optional<Hello> introduction, Heartbeat beat) {
     hello = introduction;
     boolean awaited =
@@ -274,16 +272,16 @@ final class SwarmLink implements AutoCloseable {
             || !beat.faults().equals(heartbeat.faults())
             || beat.volumes().isPresent() && !beat.volumes().equals(heartbeat.volumes());
     boolean confirms = !applied(beat).equals(applied(heartbeat));
-    // A question expires, perhaps sooner than a long heartbeat period.
+    // A query for unused images may expire before a long heartbeat period ends.
     boolean asks = beat.images().isPresent() && !beat.images().equals(heartbeat.images());
     heartbeat = beat;
     if (awaited) {
-      session.ifPresent(ManagerSession::hurry); // a task elsewhere may wait for it to stop
+      session.ifPresent(ManagerSession::hurry); // stopping a task elsewhere may depend on it
     } else if (confirms || asks) {
       session.ifPresent(ManagerSession::confirm);
     }
     if (current.isPresent() && !introduction.equals(introduced)) {
-      resync(); // what is described has changed: the managers are told by a new session
+      resync(); // only a new session carries the changed node description
     }
   }
 
@@ -300,7 +298,7 @@ final class SwarmLink implements AutoCloseable {
     follows = from;
   }
 
-  /** Any thread. */
+  /** Callable from any thread. */
   EpochSteering.Follows follows() {
     return follows;
   }
@@ -319,7 +317,7 @@ final class SwarmLink implements AutoCloseable {
     resync();
   }
 
-  /** Opens a new session: a message is missing, or something new is to be told. */
+  /** Reopens the session, because a message was lost or the node's description has changed. */
   void resync() {
     current.ifPresent(open -> session.ifPresent(s -> s.end(open)));
     over();
@@ -330,7 +328,7 @@ final class SwarmLink implements AutoCloseable {
     return reporter.dueMillis(tasks.outbox());
   }
 
-  /** Sends what is to be told, one report at a time, and saves what is not saved yet. */
+  /** Sends pending statuses, one report at a time, and retries failed file writes. */
   void report(NodeTasks tasks) {
     files.retry(listener.nowMillis());
     reporter.next(tasks, listener.nowMillis()).ifPresent(this::send);
@@ -359,12 +357,12 @@ final class SwarmLink implements AutoCloseable {
     }
   }
 
-  /** How this node introduces itself now; any thread. */
+  /** Returns the current hello message; any thread. */
   Optional<Hello> hello() {
     return hello;
   }
 
-  /** Any thread. */
+  /** Callable from any thread. */
   NetworkTable heldTable() {
     return listener.heldTable();
   }
@@ -375,7 +373,7 @@ final class SwarmLink implements AutoCloseable {
     session.ifPresent(ManagerSession::confirm);
   }
 
-  /** The heartbeat to send now: no other gets its sample; any thread. */
+  /** Returns the next heartbeat and consumes the pending usage sample; any thread. */
   Heartbeat takeHeartbeat() {
     return heartbeat.reporting(
         unsent
@@ -384,14 +382,14 @@ final class SwarmLink implements AutoCloseable {
             .map(Sample::report));
   }
 
-  /** What each heartbeat says; any thread. */
+  /** Returns the heartbeat without a usage sample; any thread. */
   Heartbeat heartbeat() {
     return heartbeat;
   }
 
   /**
-   * Managers known from elsewhere, best first; any thread. This node's own one is reached on this
-   * machine, also where what others are told leads nowhere from here.
+   * Returns the known managers in order of preference; any thread. This node's own manager gets its
+   * local address, because the advertised one may be unreachable from here.
    */
   List<ManagerAddress> knownManagers() {
     Optional<ManagerAddress> restored =
@@ -399,7 +397,7 @@ final class SwarmLink implements AutoCloseable {
     return Stream.concat(followedManagers().stream(), restored.stream()).distinct().toList();
   }
 
-  /** Without a restored manager that has only called: it must not reach this node's containers. */
+  /** Excludes a restored manager that is not followed yet: it must not reach the containers. */
   private List<ManagerAddress> followedManagers() {
     Optional<ManagerAddress> here = own;
     return known.stream()
@@ -407,11 +405,7 @@ final class SwarmLink implements AutoCloseable {
         .toList();
   }
 
-  /**
-   * A session is open.
-   *
-   * @param said how this node had introduced itself
-   */
+  /** Handles a new session, which was opened with the given hello. */
   void opened(
       ManagerClient.Session open, ManagerMessage.SessionStarted started, Optional<Hello> said) {
     LOG.log(
@@ -485,7 +479,7 @@ final class SwarmLink implements AutoCloseable {
         () -> self.ifPresent(refused ? store::putUnlisted : store::forgetUnlisted));
   }
 
-  /** Not before a session is open: until then the managers probe the port of the last process. */
+  /** Saved only once a session is open. Until then the managers probe the old process's port. */
   private void rememberProbe(Hello said) {
     if (!said.probeAddress().equals(probe)) {
       probe = said.probeAddress();

@@ -10,9 +10,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Gives up calls that take too long, each by a limit of its own, which {@code @Timeout} cannot
- * have. An interrupt ends them: the limit of a client's connection does nothing on a unix socket.
- * Thread-safe.
+ * Enforces a per-call timeout, which {@code @Timeout} cannot express. It interrupts the call,
+ * because the HTTP client's own timeout has no effect on a unix socket. Thread-safe.
  */
 final class TimeLimit {
   private final ScheduledThreadPoolExecutor clock =
@@ -25,16 +24,16 @@ final class TimeLimit {
   }
 
   /**
-   * What {@code call} returns, on the caller's thread.
+   * Runs {@code call} on the caller's thread.
    *
-   * @param late what the failure says if it takes longer
+   * @param late the error message for a timeout
    * @throws EngineFailure a temporary one if it takes longer
    */
   <T> T within(Duration limit, String late, Supplier<T> call) {
     return within(limit, broken -> EngineFailure.temporary(late, broken), call);
   }
 
-  /** The same with another failure, made from what the interrupted call has thrown. */
+  /** Runs {@code call}. On a timeout, {@code late} maps the interrupted call's exception. */
   <T> T within(Duration limit, UnaryOperator<RuntimeException> late, Supplier<T> call) {
     Call underWay = new Call(Thread.currentThread());
     Future<?> alarm = clock.schedule(underWay::giveUp, limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -68,7 +67,7 @@ final class TimeLimit {
       return givenUp;
     }
 
-    /** The interrupt was for the call, not for what its thread does next. */
+    /** Clears the timeout's interrupt, so that it does not affect the thread's later work. */
     synchronized void end() {
       ended = true;
       if (givenUp) {

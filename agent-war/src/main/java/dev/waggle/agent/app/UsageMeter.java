@@ -37,10 +37,10 @@ import java.util.function.Consumer;
  * one thread of a fixed number. The tasks' {@link Breaker} never learns of it.
  */
 final class UsageMeter implements AutoCloseable {
-  /** Engine 20.10 takes a second for an answer, however many it is asked for. */
+  /** Engine 20.10 takes a second per stats request, however many run in parallel. */
   static final int AT_ONCE = 64;
 
-  /** So a container that does not answer is asked for every 32nd sample in the end. */
+  /** The backoff for an unresponsive container ends at one request in 32 samples. */
   private static final int MOST_DOUBLINGS = 5;
 
   private static final Logger LOG = System.getLogger(UsageMeter.class.getName());
@@ -53,10 +53,10 @@ final class UsageMeter implements AutoCloseable {
   private final ThreadPoolExecutor disk = pool("waggle-usage-disk", 1);
   private final ThreadPoolExecutor engine = pool("waggle-usage-engine", AT_ONCE);
 
-  /** When the engine was last asked about a task. If time runs out, the others are next. */
+  /** When each task's stats were last requested. The oldest go first, in case time runs out. */
   private final Map<TaskId, Long> askedAt = new ConcurrentHashMap<>();
 
-  /** A request that is given up may stay in the engine, so the next ones come ever later. */
+  /** Backoff for unanswered requests, which may keep running inside the engine. */
   private final Map<TaskId, Backoff> unanswered = new ConcurrentHashMap<>();
 
   private final AtomicLong samples = new AtomicLong();
@@ -77,7 +77,7 @@ final class UsageMeter implements AutoCloseable {
   }
 
   /**
-   * From now on.
+   * Sets the tasks to measure from now on.
    *
    * @param tasks a copy that does not change
    * @param sink called on the meter's thread
@@ -128,7 +128,7 @@ final class UsageMeter implements AutoCloseable {
     return machine.isPresent() ? report.withSize(new HostGauges(Path.of("/")).size()) : report;
   }
 
-  /** The last in the queue comes first, so that giving one up starts no other. */
+  /** Queries the tasks not read yet. Returns them in reverse, so a cancel starts no queued call. */
   private Map<TaskId, Future<Optional<Counters>>> askForOthers(
       Map<TaskId, ContainerStatus> running, Set<TaskId> read) {
     samples.incrementAndGet();

@@ -113,7 +113,7 @@ final class VolumeRunner {
     }
   }
 
-  /** The same with the plugins in the node's description. */
+  /** Returns the hello with the CSI plugins added to the node's description. */
   Hello completed(Hello hello) {
     if (plugins.isEmpty()) {
       return hello;

@@ -1,3 +1,3 @@
-/** The agent put together: settings, composition, the one thread that owns the core. */
+/** The agent's settings, wiring and event loop. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.app;

@@ -32,12 +32,12 @@ import java.util.stream.Stream;
 public final class Programs {
   private static final long LIMIT_SECONDS = 60;
 
-  /** In characters of up to three bytes: the smallest pipe takes a page, read or not. */
+  /** Input up to this many characters (three bytes each) fits a pipe, so writing cannot block. */
   private static final int FITS_A_PIPE = 1_024;
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The streams of a program are served beside the caller, who can so be interrupted. */
+  /** Serves a program's streams on other threads, so that the caller stays interruptible. */
   private static final Executor BESIDE =
       work -> Threads.daemon("waggle-network-pipe", work).start();
 
@@ -47,7 +47,7 @@ public final class Programs {
       return status == 0;
     }
 
-    /** The first line of what it has to complain of. */
+    /** Returns the first line of stderr, or else the exit status, for an error message. */
     public String complaint() {
       return program + ": " + err.strip().lines().findFirst().orElse("status " + status);
     }
@@ -85,7 +85,7 @@ public final class Programs {
 
   private Programs() {}
 
-  /** On the PATH, or where Debian keeps root's programs. */
+  /** Finds a program on the PATH, or in {@code /usr/sbin} and {@code /sbin}. */
   public static Optional<Path> find(String program) {
     String path =
         Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin") + ":/usr/sbin:/sbin";
@@ -116,7 +116,7 @@ public final class Programs {
     List<String> found = new ArrayList<>(command);
     found.set(0, path(program));
     ProcessBuilder builder = new ProcessBuilder(found).directory(new File("/"));
-    // Some of them outlive the node: they get no join token, and all speak English.
+    // Some programs outlive the node and must not hold a join token. Output must be English.
     builder.environment().keySet().retainAll(Set.of("PATH"));
     try {
       return ended(program, builder.start(), input);

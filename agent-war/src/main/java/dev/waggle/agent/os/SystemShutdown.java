@@ -9,13 +9,13 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 
 /**
- * Tells systemd's shutdown from a stop of the node's unit: both send SIGTERM. A shutdown hook would
- * be too late, because the server's own hook ends this node's manager beside it.
+ * Distinguishes a system shutdown from a stop of the node's unit: both send SIGTERM. A shutdown
+ * hook would be too late, because the server's own hook stops the manager concurrently.
  */
 public final class SystemShutdown {
   private static final Logger LOG = System.getLogger(SystemShutdown.class.getName());
 
-  /** As the JVM's own handler. */
+  /** The exit status of the JVM's own SIGTERM handler. */
   private static final int EXIT_STATUS = 143;
 
   private SystemShutdown() {}
@@ -46,7 +46,7 @@ public final class SystemShutdown {
     }
   }
 
-  /** Root's systemctl needs no D-Bus. Its exit status is 1 for a failed unit, too. */
+  /** Reads the output, since a failed unit also gives status 1. As root this needs no D-Bus. */
   private static boolean isUnderWay() {
     try {
       return Programs.run("systemctl is-system-running").out().strip().equals("stopping");

@@ -18,11 +18,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The CSI calls of one order. The numbers are those of {@code csi.proto}, version 1. No request
- * sets {@code readonly}: tasks share a mount, and drivers refuse the flag. A task's bind has it.
+ * The CSI calls of one order. Field numbers are those of {@code csi.proto}, version 1. No request
+ * sets {@code readonly}: tasks share a mount, and drivers refuse it. The task's bind mount sets it.
  */
 final class CsiCalls {
-  /** Inside the plugin. Drivers that are packaged for Docker count on these. */
+  /** Paths inside the plugin. Drivers that are packaged for Docker rely on them. */
   static final String PUBLISHED = "/data/published/";
 
   private static final String STAGED = "/data/staged/";
@@ -43,10 +43,10 @@ final class CsiCalls {
   private final Subject volume;
   private final Map<String, String> secrets;
 
-  /** How each request begins, once the volume is created. */
+  /** A request with only the volume id, the first field of all calls on a created volume. */
   private final Proto identified;
 
-  /** Throws {@link CsiFailure}. */
+  /** Sends one call to the plugin. Throws {@link CsiFailure}. */
   interface Transport {
     Proto call(String method, Proto request);
   }
@@ -97,10 +97,10 @@ final class CsiCalls {
     }
   }
 
-  /** A plugin that creates nothing knows its volumes by name. */
+  /** Creates the volume. If the plugin cannot create volumes, the name serves as the id. */
   private VolumeDetails create() {
     VolumeSpec spec = volume.spec().orElseThrow();
-    // The docker command always sends both, but the specification forbids empty ones.
+    // The docker CLI always sends a capacity range and a topology, but CSI forbids empty ones.
     Stream<Proto> range =
         spec.capacityRange().stream()
             .map(
@@ -173,7 +173,7 @@ final class CsiCalls {
     }
   }
 
-  /** Empty if the plugin has no such call. */
+  /** Calls the controller service. Returns empty if the plugin lacks the capability. */
   private Optional<Proto> control(int capability, String method, Proto request) {
     return lists("Identity/GetPluginCapabilities", CONTROLLER_SERVICE)
             && lists("Controller/ControllerGetCapabilities", capability)

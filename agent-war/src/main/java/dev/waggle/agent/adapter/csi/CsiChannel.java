@@ -58,7 +58,7 @@ final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
         NettyChannelBuilder.forAddress(UnixDomainSocketAddress.of(socket))
             .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
             .eventLoopGroup(loop)
-            .withOption(ChannelOption.SO_KEEPALIVE, null) // a unix socket has none
+            .withOption(ChannelOption.SO_KEEPALIVE, null) // unix sockets have no keepalive
             .withOption(ChannelOption.ALLOCATOR, new UnpooledByteBufAllocator(false))
             .overrideAuthority("localhost")
             .usePlaintext()
@@ -87,7 +87,7 @@ final class CsiChannel implements CsiCalls.Transport, AutoCloseable {
         .build();
   }
 
-  /** The library's text of a timeout differs each time, and each new text is a write. */
+  /** Uses a fixed text for timeouts: gRPC's varies, and each new error costs a Raft write. */
   private static String words(Status status) {
     if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
       return "the plugin did not answer in time";

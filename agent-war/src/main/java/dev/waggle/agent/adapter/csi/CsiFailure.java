@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.csi;
 
-/** A plugin has not done what it was asked. The message is for the operator. */
+/** A call to a CSI plugin failed. The message is for the operator. */
 final class CsiFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -152,7 +152,7 @@ public final class EngineStorage implements Storage {
     return answer;
   }
 
-  /** An unmount succeeds under a running container, such as one that was restarted by hand. */
+  /** An unmount would succeed even while a container (say, restarted by hand) uses the volume. */
   private void requireStopped(VolumeOrder order) throws IOException {
     for (JsonNode container : get("/containers/json")) {
       String task = container.path("Labels").path("com.docker.swarm.task.id").asText();
@@ -170,7 +170,7 @@ public final class EngineStorage implements Storage {
     }
   }
 
-  /** Without the propagation a task would write to an empty directory of the host. */
+  /** Returns the mount's host path. Without propagation a task would get an empty directory. */
   private String onHost(Subject volume) throws IOException {
     JsonNode plugin = get("/plugins/" + volume.plugin() + "/json");
     Path shared = Path.of(plugin.at("/Config/PropagatedMount").asText());

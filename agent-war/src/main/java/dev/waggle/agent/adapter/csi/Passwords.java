@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A plugin's error may quote its request, and viewers read it in tasks and in the history. */
+/** Masks secrets in plugin errors, which may quote the request and are shown to viewers. */
 final class Passwords {
   private static final Pattern KEY = Pattern.compile("(?i)pass|secret|token|key|credential");
 
   private Passwords() {}
 
-  /** Line by line, because the plugin may have escaped the line ends. */
+  /** Masks each line of a secret separately, because the plugin may have escaped the newlines. */
   static String masked(String text, VolumeOrder order, Collection<String> secrets) {
     String rest = text;
     for (String line :

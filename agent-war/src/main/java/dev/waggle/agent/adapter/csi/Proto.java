@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 
 /**
  * A protobuf message by field numbers. Generated classes would need {@code protoc}, which is native
- * code. As in proto3, what is empty or zero is not written, and what is missing reads so.
+ * code. As in proto3, empty and zero fields are not written, and missing ones read as empty or 0.
  */
 record Proto(UnknownFieldSet fields) {
   static final Proto EMPTY = new Proto(UnknownFieldSet.getDefaultInstance());
 
   /**
-   * @throws CsiFailure if the bytes are no message
+   * @throws CsiFailure if the bytes are not a protobuf message
    */
   static Proto parse(ByteString bytes) {
     try {
@@ -85,7 +85,7 @@ record Proto(UnknownFieldSet fields) {
     return fields.getField(number).getLengthDelimitedList().stream();
   }
 
-  /** Without the values, which may be secrets. */
+  /** Omits the values, which may be secrets. */
   @Override
   public String toString() {
     return "Proto" + fields.asMap().keySet();

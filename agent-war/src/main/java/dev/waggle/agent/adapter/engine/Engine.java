@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  * call early with a temporary failure. All throw {@link EngineFailure}.
  */
 public interface Engine {
-  /** What the engine is and has. */
+  /** Returns the engine's platform, resources and plugins. */
   EngineFacts describe();
 
   /**
@@ -30,28 +30,27 @@ public interface Engine {
    */
   default void ping(Duration timeout) {}
 
-  /** Refuses, by a fatal failure, a task that this engine can never run. Touches nothing. */
+  /** Throws a fatal failure if this engine can never run the task. Changes nothing. */
   void accept(AssignedTask task);
 
   /**
-   * Gets the image, as far as it can; without time limit. That it is missing shows in create.
+   * Tries to pull the image, without a timeout. A missing image is reported by {@link #create}.
    *
-   * @param progress told now and then, on the caller's thread, while the pull takes long
+   * @param progress called periodically during a long pull, on the caller's thread
    */
   void pull(AssignedTask task, Consumer<Progress> progress);
 
-  /** The same without progress. */
   default void pull(AssignedTask task) {
     pull(task, progress -> {});
   }
 
-  /** Makes the container; one that is there already is returned as it is. */
+  /** Creates the task's container, or returns the existing one. */
   ContainerView create(AssignedTask task);
 
   /**
    * Starts the container, unless it was started before. Does not wait for its health.
    *
-   * @param files all that the container sees of secrets and configs; kept in memory only
+   * @param files the container's secrets and configs; kept in memory only
    * @throws EngineFailure.Missing if the container was removed before it could start
    */
   ContainerView start(AssignedTask task, List<ContainerFile> files);
@@ -62,10 +61,10 @@ public interface Engine {
   }
 
   /**
-   * Tells of a task from before this process which container was its own: the container is found
-   * again though somebody has renamed it since.
+   * Registers the container that a task had before the agent restarted, so that it is found even if
+   * it has been renamed since.
    *
-   * @param container as {@link ContainerView#id} had it
+   * @param container the stored {@link ContainerView#id}
    */
   default void recall(TaskRef task, String container) {}
 
@@ -73,38 +72,36 @@ public interface Engine {
   Optional<ContainerView> inspect(TaskRef task);
 
   /**
-   * Stops the container: its stop signal, after the grace period force. When this returns, nothing
-   * of it runs.
+   * Sends the container its stop signal, and kills it after the grace period. When this returns,
+   * none of its processes runs.
    *
-   * @return the container as it is then; empty if there is none
+   * @return the stopped container; empty if there is none
    */
   Optional<ContainerView> stop(TaskRef task, StopRule rule);
 
   /** Stops the container and deletes it with its anonymous volumes; fine if there is none. */
   void remove(TaskRef task, StopRule rule);
 
-  /** Tasks of which there is a container with the label of {@code node}, in whatever state. */
+  /** Returns the tasks that have a container, in any state, with the label of {@code node}. */
   Set<TaskId> tasksOf(NodeId node);
 
   /**
-   * Those tasks whose container runs, and whether it does so without being known to be ill: found
-   * by one question, so that the caller inspects only where something may have changed.
+   * Maps each task with a running container to false if the container is known to be unhealthy.
+   * Takes one request, so the caller need only inspect the containers that may have changed.
    */
   Map<TaskId, Boolean> runningOf(NodeId node);
 
-  /**
-   * Containers of tasks with the labels of other nodes than {@code node}: theirs, not to be used.
-   */
+  /** Returns the tasks of other nodes that have containers here. This node must not use them. */
   SortedMap<NodeId, Set<TaskId>> tasksBeside(NodeId node);
 
   /**
-   * Tells each time that a container of {@code node} changes, until closed. What it tells is only
-   * that it is time to check; it may tell too often, and when the watch breaks off it tells that
-   * once, by {@code broken}, and no more.
+   * Notifies {@code changed} of each change to a container of {@code node}, until closed. A
+   * notification is only a hint to inspect the container, and may be spurious. If the watch breaks,
+   * {@code broken} runs once and notifications end.
    */
   Watch watch(NodeId node, Changes changed, Runnable broken);
 
-  /** What a watch tells; on any thread. */
+  /** The listener of a watch. Called on any thread. */
   @FunctionalInterface
   interface Changes extends Consumer<TaskId> {
     /** The engine has sent the container a signal. */
@@ -116,7 +113,6 @@ public interface Engine {
     }
   }
 
-  /** A watch that can be ended. */
   interface Watch extends AutoCloseable {
     @Override
     void close();

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an engine is and has.
+ * An engine's platform, resources and plugins.
  *
  * @param hostname of the engine's host
- * @param platform the processor in the kernel's words
- * @param genericResources of kinds that the operator made up
+ * @param platform with the architecture as the kernel names it
+ * @param genericResources resources that the operator has defined
  * @param description version, labels, and plugins by type and name
  * @param liveRestore whether its containers outlast its restart
  * @param directories where it keeps its data, on its host; the first has its images
@@ -35,7 +35,7 @@ public record EngineFacts(
     directories = Copies.of(directories);
   }
 
-  /** The same with one more plugin, in the order of type and name. */
+  /** Returns a copy with one more plugin. Plugins are sorted by type and name. */
   public EngineFacts withPlugin(PluginDescription plugin) {
     List<PluginDescription> all = new ArrayList<>(description.plugins().orElse(List.of()));
     all.add(plugin);

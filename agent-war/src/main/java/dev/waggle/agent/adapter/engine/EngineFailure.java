@@ -12,17 +12,14 @@ public abstract sealed class EngineFailure extends RuntimeException {
     super(text, cause);
   }
 
-  /** The same may well succeed a little later: the engine does not answer, or is busy. */
+  /** The engine is unreachable or busy. A retry may succeed. */
   public static final class Temporary extends EngineFailure {
     private Temporary(String text, @Nullable Throwable cause) {
       super(text, cause);
     }
   }
 
-  /**
-   * The engine answered, but not whether it did what it was asked, or how things are: to be asked
-   * again. It says nothing against the engine.
-   */
+  /** The engine answered, but the outcome is unknown. Retried; the engine counts as healthy. */
   public static final class Unclear extends EngineFailure {
     private Unclear(String text, @Nullable Throwable cause) {
       super(text, cause);
@@ -77,12 +74,12 @@ public abstract sealed class EngineFailure extends RuntimeException {
     return new Fatal(text, null);
   }
 
-  /** Whether the same is to be asked again. */
+  /** Whether the call should be retried. */
   public boolean isTemporary() {
     return this instanceof Temporary || this instanceof Unclear;
   }
 
-  /** Whether nothing listens at the engine's address. A lack of permission is not that. */
+  /** Whether nothing listens at the engine's address. False if permission was denied. */
   public boolean isRefusedConnection() {
     return Stream.<Throwable>iterate(this, Objects::nonNull, Throwable::getCause)
         .anyMatch(cause -> cause instanceof SocketException && !(cause instanceof BindException));

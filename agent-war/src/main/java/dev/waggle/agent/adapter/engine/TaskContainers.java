@@ -6,8 +6,8 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 
 /**
- * The containers of tasks, for who speaks to the engine without a library. Calls block; questions
- * throw {@link EngineFailure}. Shared between threads.
+ * Access to task containers for callers that speak raw HTTP to the engine. Calls block, and queries
+ * throw {@link EngineFailure}. Thread-safe.
  */
 public interface TaskContainers {
   /** The id of the task's container; empty if it has none. */
@@ -16,7 +16,7 @@ public interface TaskContainers {
   /** The id of the container that an exec was made in; empty if there is no such exec. */
   Optional<String> containerOfExec(String exec);
 
-  /** What the engine speaks. Asked anew each time, so that it shows that the engine answers. */
+  /** Returns the engine's API versions. Not cached, so it also proves that the engine responds. */
   ExecFrame.Ready apiVersions();
 
   /** A new, blocking connection to the engine. */

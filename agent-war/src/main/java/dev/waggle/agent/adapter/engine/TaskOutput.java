@@ -6,16 +6,16 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** What a task has written, for one reader. It never waits, so one thread reads many tasks. */
+/** A task's log stream for one reader. Reads never block, so one thread can read many tasks. */
 public interface TaskOutput extends Closeable {
-  /** Where the output of tasks is found. Shared between threads. */
+  /** Opens the log streams of tasks. Thread-safe. */
   @FunctionalInterface
   interface Source {
     /**
-     * Blocks while it asks the engine. A task without a container has {@link #none}.
+     * Opens a task's log, blocking on the engine. A task without a container gets {@link #none}.
      *
      * @return empty if the container is not started yet
-     * @throws EngineFailure if the engine does not say
+     * @throws EngineFailure if the query to the engine fails
      */
     Optional<TaskOutput> output(TaskRef task, LogSelection selection) throws IOException;
   }
@@ -24,20 +24,20 @@ public interface TaskOutput extends Closeable {
   @FunctionalInterface
   interface Sink {
     /**
-     * @param nanos since 1970
+     * @param nanos the timestamp, since the Unix epoch
      * @param text valid until this returns
      */
     void part(boolean stderr, long nanos, String details, ByteBuffer text) throws IOException;
   }
 
-  /** What a read came to. */
+  /** The result of a read: it got data, no data is available now, or the log has ended. */
   enum Flow {
     MOVED,
     IDLE,
     ENDED
   }
 
-  /** Hands on some of what is there now. */
+  /** Passes some of the available output to {@code sink}. */
   Flow read(Sink sink) throws IOException;
 
   @Override

@@ -4,12 +4,10 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.id.TaskId;
 import dev.waggle.protocol.AssignedTask;
 
-/** A task of a node: what its container is found by. */
+/** The key by which a task's container is found. */
 public record TaskRef(NodeId node, TaskId task) {
   /**
-   * Of an assigned task.
-   *
-   * @throws IllegalArgumentException if it has no node
+   * @throws IllegalArgumentException if the task has no node
    */
   public static TaskRef of(AssignedTask assigned) {
     NodeId node =

@@ -29,8 +29,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The agent's end of {@link dev.waggle.node.AgentSocket}. Its one client is the gate, so it reads
- * no more of HTTP than that sends. Each request has a thread, and may block.
+ * The agent's end of {@link dev.waggle.node.AgentSocket}. Its one client is the gate, so it parses
+ * only the HTTP that the gate sends. Each request has a thread, and may block.
  */
 public final class GateSocket implements AutoCloseable {
   private static final Logger LOG = System.getLogger(GateSocket.class.getName());
@@ -47,19 +47,19 @@ public final class GateSocket implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newCachedThreadPool(work -> Threads.daemon("waggle-gate-request", work));
 
-  /** What answers the requests for one path. */
+  /** Handles the requests for one path. */
   @FunctionalInterface
   public interface Endpoint {
     Answer answer(byte[] body) throws InterruptedException;
   }
 
-  /** A status of HTTP, and what is sent as JSON. */
+  /** An HTTP status and a body that is sent as JSON. */
   public record Answer(int status, Object body) {
     public static Answer ok(Object body) {
       return new Answer(200, body);
     }
 
-    /** In Docker's form, so that the gate can pass it to its client. */
+    /** Returns an error in Docker's format, so that the gate can pass it to its client. */
     public static Answer error(int status, String message) {
       return new Answer(status, Map.of("message", message));
     }

@@ -8,8 +8,8 @@ import java.nio.channels.DatagramChannel;
 import java.util.Objects;
 
 /**
- * The reason why a bind failed. Java has one exception for all reasons, with the system's words in
- * the machine's language. So they are compared with those of a bind that must fail as "in use".
+ * Detects "address in use". Java has one exception for all bind errors, with a localized message.
+ * So the message is compared with that of a bind that is known to conflict.
  */
 final class BindFailures {
 

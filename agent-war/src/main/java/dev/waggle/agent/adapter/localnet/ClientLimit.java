@@ -13,14 +13,14 @@ final class ClientLimit {
   private final int most;
   private final Map<Selected, InetAddress> connections = new HashMap<>();
 
-  /** The oldest first. */
+  /** The connections of each client address, oldest first. */
   private final Map<InetAddress, Set<Selected>> byAddress = new HashMap<>();
 
-  /** The one that was used last comes last. */
+  /** UDP flows, least recently used first. */
   private final Set<Selected> flows = new LinkedHashSet<>();
 
   /**
-   * @param most TCP connections, and as many UDP flows
+   * @param most the limit on TCP connections, and separately on UDP flows
    */
   ClientLimit(int most) {
     this.most = most;
@@ -46,7 +46,7 @@ final class ClientLimit {
     return true;
   }
 
-  /** A UDP sender never says that it is done, so the one that was silent longest makes room. */
+  /** Marks a UDP flow as used. UDP has no close, so the least recently used flow is evicted. */
   void used(Selected flow) {
     flows.remove(flow);
     flows.add(flow);

@@ -34,7 +34,7 @@ final class Forwarder {
   private static final Duration TICK = Duration.ofMillis(250);
   private static final int MOST_CLIENTS = 1024;
 
-  /** A node binds a port right after its claim. A claim that is older may be anybody's socket. */
+  /** A node binds a port right after claiming it. An older claim may be an unrelated socket. */
   private static final Duration CLAIM_TRUSTED = Duration.ofSeconds(2);
 
   private record Held(@Nullable DatagramChannel claim, Selected port) {
@@ -58,7 +58,7 @@ final class Forwarder {
   private boolean reminding;
 
   /**
-   * @param changed told, on the forwarder's thread, when its troubles have changed
+   * @param changed called on the forwarder's thread when {@link #troubles} has changed
    */
   Forwarder(Runnable changed) {
     this(changed, MOST_CLIENTS);
@@ -69,7 +69,7 @@ final class Forwarder {
     this.limit = new ClientLimit(mostClients);
   }
 
-  /** When it returns, new clients go to these targets only. Open connections keep their tasks. */
+  /** Sets the ports and targets for new clients. Open connections keep their tasks. */
   synchronized void serve(Map<Entrance, Forwarding> ports) {
     wanted = ports;
     if (selector == null && !ports.isEmpty()) {
@@ -85,7 +85,7 @@ final class Forwarder {
     return troubles;
   }
 
-  /** Has {@code changed} told once more in a moment. */
+  /** Calls {@code changed} again at the next tick. */
   synchronized void remind() {
     reminding = true;
   }
@@ -129,7 +129,7 @@ final class Forwarder {
     }
   }
 
-  /** Ports that nobody serves must be free for other nodes, and for the next {@link #serve}. */
+  /** Frees the ports after a crash of the thread, for other nodes or the next {@link #serve}. */
   private synchronized void giveUp(Selector own, Throwable fault) {
     if (own.isOpen()) {
       close();
@@ -146,7 +146,7 @@ final class Forwarder {
     own.selectedKeys().clear();
   }
 
-  /** Returns whether there is something to tell. */
+  /** Returns whether {@code changed} must be called. */
   private synchronized boolean tick(Selector own, long now) {
     attached(own).forEach(selected -> selected.tick(now));
     List<String> before = troubles;

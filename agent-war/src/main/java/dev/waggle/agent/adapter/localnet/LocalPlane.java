@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 
 /** Local mode: ordinary networks of one engine, names as aliases, ports by a forwarder. */
 public final class LocalPlane implements DataPlane {
-  /** Requests under way may need the task's networks before it is taken off them for a moment. */
+  /** Time for in-flight requests to finish before a task is briefly disconnected. */
   private static final Duration LAST_REQUESTS = Duration.ofMillis(250);
 
   private final Bridges bridges;
@@ -45,13 +45,13 @@ public final class LocalPlane implements DataPlane {
   private Map<NetworkId, String> unready = Map.of();
   private List<MemberRow> guests = List.of();
 
-  /** Ingress, if this host has its bridge. Otherwise its addresses would lead to strangers. */
+  /** Ingress, if this host has its bridge. Otherwise its addresses may reach unrelated hosts. */
   private List<NetworkId> reachedIngress = List.of();
 
-  /** Serving tasks that will not be taken off a network any more, so that they can take clients. */
+  /** Serving tasks with no pending reconnect. Only these get clients. */
   private Set<String> admitted = Set.of();
 
-  /** Steps left at the last repair. If they are still open at the next, their node is away. */
+  /** Other nodes' reconnects pending at the last repair. This node does them at the next one. */
   private List<Reconnect> waiting = List.of();
 
   public LocalPlane(Bridges bridges, TaskAliases aliases) {
@@ -140,7 +140,7 @@ public final class LocalPlane implements DataPlane {
         .toList();
   }
 
-  /** Returns what the engine has refused. */
+  /** Reconnects tasks whose aliases must change. Returns the engine's errors. */
   private List<String> keepAliases(Site site, boolean repair) {
     List<MemberRow> tasks = Machine.tasks(site);
     Map<String, TaskAliases.Connected> running =
@@ -181,7 +181,7 @@ public final class LocalPlane implements DataPlane {
             .map(MemberRow::id)
             .collect(Collectors.toCollection(HashSet::new));
     if (serving.removeAll(open.stream().map(step -> step.task().id()).toList())) {
-      forwarder.remind(); // another node is connecting it just now
+      forwarder.remind(); // another node is reconnecting a task right now
     }
     admitted = serving;
   }

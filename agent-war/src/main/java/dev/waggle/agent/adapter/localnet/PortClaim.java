@@ -10,12 +10,12 @@ import java.nio.channels.DatagramChannel;
 import java.util.Optional;
 
 /**
- * Tells a port that another node of the swarm holds from one that another program has. Before a
+ * Shows whether a port is held by another node of the swarm or by an unrelated program. Before a
  * node opens a port it binds a UDP socket on loopback, whose address follows from swarm and port.
  * Unlike a lock file that needs no common directory or user, and it ends with the process.
  */
 final class PortClaim {
-  /** Above the ports that Linux gives to clients. */
+  /** Above the kernel's ephemeral port range. */
   private static final int FIRST_PORT = 61_000;
 
   private static final int PORTS = 4_500;

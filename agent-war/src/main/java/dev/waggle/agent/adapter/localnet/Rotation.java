@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Hands out the tasks that are behind one port now, in turn. */
+/** Picks the current targets of one published port, round-robin. */
 final class Rotation {
   private final Supplier<Forwarding> current;
   private int turn;
@@ -16,7 +16,7 @@ final class Rotation {
     this.current = current;
   }
 
-  /** Empty if there is none but those that were tried. */
+  /** Returns the next target that is not in {@code tried}, if any. */
   Optional<Target> next(Set<Target> tried) {
     List<Target> targets = current.get().targets();
     for (int left = targets.size(); left > 0; left--) {

@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.channels.SelectionKey;
 import org.jspecify.annotations.Nullable;
 
-/** Has channels that the forwarder waits on. All calls come under the forwarder's lock. */
+/** A handler of channels in the forwarder's selector. All calls hold the forwarder's lock. */
 interface Selected {
-  /** One of its channels is ready. Never blocks, and deals with the channel's failure itself. */
+  /** Handles a ready channel, including its I/O errors. Never blocks. */
   void ready(SelectionKey key);
 
-  /** Some time has passed; {@code now} is {@link System#nanoTime}. */
+  /** Called periodically to check timeouts. {@code now} is {@link System#nanoTime}. */
   default void tick(long now) {}
 
   /** Closes its channels; may be repeated. */

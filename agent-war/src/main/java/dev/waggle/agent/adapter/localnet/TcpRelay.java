@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * another task can be tried without loss.
  */
 final class TcpRelay implements Selected {
-  /** How long one task may be silent before the next is tried. */
+  /** The connect timeout for one task, after which the next is tried. */
   private static final Duration ATTEMPT = Duration.ofSeconds(1);
 
   /** How long a client waits for a task that is starting, or does not listen yet. */
@@ -84,7 +84,7 @@ final class TcpRelay implements Selected {
     }
   }
 
-  /** Resets both sides: an orderly end would pass half an answer off as a whole one. */
+  /** Resets both sides: an orderly close would make a truncated response look complete. */
   @Override
   public void close() {
     for (SocketChannel side : task == null ? List.of(client) : List.of(client, task)) {
@@ -152,7 +152,7 @@ final class TcpRelay implements Selected {
     }
   }
 
-  /** The bytes that go one way. It reads only when all before is written, and ends by itself. */
+  /** One direction of the relay. Reads only when its buffer is empty, and half-closes at EOF. */
   private static final class Direction {
     private final ByteBuffer pending = ByteBuffer.allocate(BUFFER_BYTES).flip();
     private boolean ended;

@@ -15,11 +15,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A published UDP port. Each sender keeps its task for as long as that one serves. */
+/** A published UDP port. A sender sticks to one task while that task is serving. */
 final class UdpPort implements Selected {
   private static final Duration IDLE = Duration.ofMinutes(2);
 
-  /** One for all ports of a forwarder's thread: a service may publish thousands. */
+  /** One buffer is shared by all ports, because a service may publish thousands. */
   private final ByteBuffer datagram;
 
   private final DatagramChannel channel;
@@ -76,7 +76,7 @@ final class UdpPort implements Selected {
     return Optional.ofNullable(senders.get(from));
   }
 
-  /** Has a socket of its own toward the task, by which the answers find their way back. */
+  /** One client's flow. It has its own socket to the task, so that replies map to the client. */
   private final class Sender implements Selected {
     private final SocketAddress address;
     private final Target target;

@@ -20,11 +20,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The bytes of a response as they come, for one thread that reads them with a limit on its waiting.
- */
+/** A streamed response body, which one thread reads with a timeout. */
 final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
-  /** How many pieces may wait here; the rest waits in the network. */
+  /** How many chunks are buffered before backpressure applies. */
   private static final int AHEAD = 4;
 
   private final Supplier<Duration> silence;
@@ -39,19 +37,19 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
   private record Item(Optional<List<ByteBuffer>> bytes, Optional<Throwable> failure) {}
 
   /**
-   * @param silence how long a read waits for the next byte; asked for each
+   * @param silence supplies the timeout of each read
    */
   BodyQueue(Supplier<Duration> silence) {
     this.silence = silence;
   }
 
-  /** Reads the body of an answer of the wanted status as it comes, and none of another. */
+  /** Streams the body if the status is the wanted one, and discards it otherwise. */
   HttpResponse.BodySubscriber<Void> bodyFor(int status, int wanted) {
     started.complete(status);
     return status == wanted ? this : BodySubscribers.discarding();
   }
 
-  /** The answer failed before its body. */
+  /** Reports that the request failed before a response arrived. */
   void failed(Throwable thrown) {
     started.completeExceptionally(thrown);
   }
@@ -113,7 +111,7 @@ final class BodyQueue implements HttpResponse.BodySubscriber<Void> {
     return hasBytes() ? here.getFirst().get() & 0xff : -1;
   }
 
-  /** Takes of the line what is here already, without its end; may be nothing. */
+  /** Copies buffered bytes up to the next newline, exclusive. Never blocks, so may return 0. */
   int readInLine(byte[] to, int offset, int length) {
     ByteBuffer first = here.peekFirst();
     if (first == null) {

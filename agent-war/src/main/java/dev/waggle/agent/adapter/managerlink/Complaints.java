@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Logs each complaint once in a period, also if those about several managers take turns. */
+/** Logs each distinct message at most once per period, even if several messages alternate. */
 final class Complaints {
   private final Logger log;
   private final Duration period;

@@ -3,8 +3,8 @@ package dev.waggle.agent.adapter.managerlink;
 import java.io.InputStream;
 
 /**
- * The data of one server-sent event after the other, while they come: each ends this stream, and
- * {@link #next} begins it again. A large one is never in memory as a whole.
+ * Streams the data of server-sent events, so a large event is never fully in memory. The stream
+ * reports EOF at the end of each event, and {@link #next} moves on to the next one.
  */
 final class EventData extends InputStream {
   private static final String DATA = "data";
@@ -28,7 +28,7 @@ final class EventData extends InputStream {
     return inData;
   }
 
-  /** Whether a line with this first character is one of data; comments only show a sign of life. */
+  /** Whether the line is a data line. Other lines, such as keep-alive comments, are skipped. */
   private boolean begins(int first) {
     StringBuilder field = new StringBuilder();
     int c = first;
@@ -43,7 +43,7 @@ final class EventData extends InputStream {
     return inData;
   }
 
-  /** Of several lines of data the ends are kept between them. */
+  /** Keeps the newlines between an event's data lines. */
   @Override
   public int read() {
     if (!inData) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class HeartbeatStream {
   private static final Logger LOG = System.getLogger(HeartbeatStream.class.getName());
 
-  /** A slow handshake goes on, and must not make the node late. */
+  /** How long a heartbeat waits for the handshake, which then continues in the background. */
   private static final Duration FIRST_WAIT = Duration.ofMillis(200);
 
   /** After a failure so many heartbeats go as requests: each try costs the leader a handshake. */
@@ -37,7 +37,7 @@ final class HeartbeatStream {
   private int pausedBeats;
 
   /**
-   * @param plain beneath TLS, whose own close would wait for a write that is stuck
+   * @param plain the TCP socket. Closing the TLS socket would wait for a stuck write.
    */
   private record Connection(
       Socket plain, CompletableFuture<OutputStream> out, HeartbeatCodec codec) {}
@@ -51,7 +51,7 @@ final class HeartbeatStream {
     return session.equals(other);
   }
 
-  /** False if the heartbeat has to go as a request. */
+  /** Returns false if the caller must send the heartbeat as an HTTP request instead. */
   boolean send(Heartbeat beat, Duration leeway) throws InterruptedException {
     if (pausedBeats > 0) {
       pausedBeats--;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The managers over HTTP: requests one way, server-sent events the other. */
 public final class HttpManagers implements ManagerClient {
-  /** A manager holds a request at most so long for a leader, or for the proof that it leads. */
+  /** The longest that a manager may wait for a leader, or to confirm that it still leads. */
   private static final Duration OPEN = Duration.ofSeconds(6);
 
   private static final Duration REPORT = Duration.ofSeconds(10);
@@ -58,7 +58,7 @@ public final class HttpManagers implements ManagerClient {
     this.client = new HttpCalls(tls, SessionStepper.connectLimit(leeway), HttpCalls.MOST_BYTES);
   }
 
-  /** By mutual TLS, with the certificate that the node has now. */
+  /** Creates a client that uses mutual TLS with the node's current certificate. */
   public static HttpManagers over(NodeTls tls) {
     return new HttpManagers(Optional.of(tls.context()), tls::secure);
   }
@@ -101,7 +101,7 @@ public final class HttpManagers implements ManagerClient {
   @Override
   public void heartbeat(Session session, AgentMessage.Heartbeat beat) {
     try {
-      // A manager that relays passes on only requests.
+      // A relaying manager forwards only requests, not streams.
       if (session.heartbeatStream()
           && !session.route().relay()
           && beatsOf(session).send(beat, leeway)) {
@@ -169,7 +169,7 @@ public final class HttpManagers implements ManagerClient {
     } finally {
       body.cancel();
       cancel.run();
-      ended(session); // after a renewal of the certificate only the next client is told
+      ended(session); // after a certificate renewal, ended() is called only on the new client
     }
   }
 
@@ -196,7 +196,7 @@ public final class HttpManagers implements ManagerClient {
     }
   }
 
-  /** The body of an answer that is no error. */
+  /** Sends the request and returns the response body. Throws on an error status. */
   private byte[] sent(HttpRequest.Builder builder, Duration limit) {
     HttpRequest request = builder.build();
     try {

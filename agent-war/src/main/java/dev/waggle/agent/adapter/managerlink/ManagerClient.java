@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The managers, as an agent reaches them. Calls block and may be interrupted; all throw {@link
+ * The agent's client for the managers. Calls block and may be interrupted; all throw {@link
  * ManagerFailure}. Shared between threads.
  */
 public interface ManagerClient {
@@ -26,33 +26,30 @@ public interface ManagerClient {
     }
   }
 
-  /** Opens a session; answered after the leader has found out that it still leads. */
+  /** Opens a session. The leader confirms its leadership before it responds. */
   ManagerMessage.SessionStarted open(LeaderRoute route, AgentMessage.Hello hello);
 
   /**
-   * Hands on all messages of the assignment stream, in order, in the calling thread, for as long as
-   * the stream lives and speaks at least every three seconds, or {@linkplain #allow later}.
+   * Passes the messages of the assignment stream to {@code sink}, in order, on the calling thread.
+   * Fails if the stream is silent for three seconds plus the {@linkplain #allow leeway}.
    */
   void assignments(Session session, Consumer<ManagerMessage> sink);
 
-  /** One at a time. A return does not prove that the leader has it. */
+  /** Sends a heartbeat. Calls must not overlap. A normal return does not prove delivery. */
   void heartbeat(Session session, AgentMessage.Heartbeat beat);
 
   /** Frees what the session has held. Does not block or throw. */
   default void ended(Session session) {}
 
-  /**
-   * From now on answers and the stream may take so much longer, and a handshake longer too. Does
-   * not block.
-   */
+  /** Extends the response and stream timeouts, and so the connect timeout. Does not block. */
   default void allow(Duration leeway) {}
 
   /** Lets these managers call this node from now on, and no others. Does not block or throw. */
   default void standBy(List<ManagerAddress> callers) {}
 
-  /** Has the leader ask a secret's driver. */
+  /** Fetches a secret's value from its driver, through the leader. */
   SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted);
 
-  /** Tells statuses; when this returns, they are in the replicated state. */
+  /** Reports task statuses. When this returns, they are in the replicated state. */
   void report(Session session, AgentMessage.Statuses statuses);
 }

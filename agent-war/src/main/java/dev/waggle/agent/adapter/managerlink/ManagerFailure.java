@@ -11,14 +11,14 @@ public abstract sealed class ManagerFailure extends RuntimeException {
     super(message, cause);
   }
 
-  /** It does not answer, or says that it cannot now. Another one may. */
+  /** The manager does not respond, or is unavailable for now. Another manager may work. */
   public static final class Unreachable extends ManagerFailure {
     public Unreachable(String message, @Nullable Throwable cause) {
       super(message, cause);
     }
   }
 
-  /** It does not lead. */
+  /** The manager is not the leader. */
   public static final class NotLeader extends ManagerFailure {
     private final transient ManagerAddress leader;
 
@@ -39,14 +39,14 @@ public abstract sealed class ManagerFailure extends RuntimeException {
     }
   }
 
-  /** It refuses this node; somebody has to do something about it. */
+  /** The manager refuses this node. An operator must act. */
   public static final class Refused extends ManagerFailure {
     public Refused(String message) {
       super(message, null);
     }
   }
 
-  /** It is in a later epoch of the swarm than this node follows. */
+  /** The manager is in a later epoch of the swarm than this node. */
   public static final class LaterEpoch extends ManagerFailure {
     private final long epoch;
 
@@ -69,7 +69,7 @@ public abstract sealed class ManagerFailure extends RuntimeException {
     private final transient Optional<Fence> fence;
 
     /**
-     * @param fence where that comes from; empty if the manager is too old to say it
+     * @param fence the manager's log position; empty if its version does not send one
      */
     public Removed(Optional<Fence> fence) {
       super("this node was removed from the swarm", null);

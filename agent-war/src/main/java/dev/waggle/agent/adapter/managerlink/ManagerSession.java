@@ -28,10 +28,10 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The session with the managers. It does what {@link SessionStepper} says, for as long as the node
- * is in a swarm. Two threads take what is next: one asks for a session and reads what it tells, the
- * other sends heartbeats meanwhile. Each report has a thread: one that gets no answer holds up none
- * of the next session.
+ * The session with the managers. It runs the actions of {@link SessionStepper} while the node is in
+ * a swarm. Two threads share them: one opens a session and reads its stream, while the other sends
+ * heartbeats. Each status report has its own thread, so a hung report cannot delay the next
+ * session.
  */
 public final class ManagerSession implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ManagerSession.class.getName());
@@ -49,7 +49,7 @@ public final class ManagerSession implements AutoCloseable {
       Executors.newCachedThreadPool(work -> Threads.daemon("waggle-agent-report", work));
   private volatile Optional<Open> open = Optional.empty();
 
-  /** A node that has just joined has no table yet to count the nodes in. */
+  /** The node count from the leader. A node that just joined has no network table to count. */
   private volatile int toldSize;
 
   private final OfferedTable table = new OfferedTable();
@@ -60,7 +60,7 @@ public final class ManagerSession implements AutoCloseable {
   /**
    * Nothing happens before {@link #start}.
    *
-   * @param random spreads the nodes' attempts
+   * @param random the source of jitter for reconnects
    */
   public ManagerSession(ManagerClient managers, SessionEvents events, RandomGenerator random) {
     this.managers = managers;
@@ -86,28 +86,28 @@ public final class ManagerSession implements AutoCloseable {
     reporter.execute(() -> whenDone.accept(reported(current.get().session(), statuses)));
   }
 
-  /** Sends the next heartbeat soon: it has news. */
+  /** Sends the next heartbeat early, because its content has changed. */
   public void hurry() {
     tell(SessionStepper::hurry);
   }
 
-  /** Sends the next heartbeat within a second: it confirms a table, or has a sample. */
+  /** Sends the next heartbeat within a second, to confirm a network table or report usage. */
   public void confirm() {
     tell(SessionStepper::confirm);
   }
 
-  /** Ends the session, if it is this one; another is opened. */
+  /** Ends the given session if it is the current one. A new session is then opened. */
   public synchronized void end(Session session) {
     open.filter(o -> o.session().equals(session)).ifPresent(o -> o.reader().interrupt());
   }
 
   /**
-   * Tells the managers why nothing will be heard of this node any more; {@link #close} is to
-   * follow. Blocks until a leader has it in the replicated state, for {@code patience} at most. A
-   * leader that goes away may never answer: the next one is told as soon as there is a session with
-   * it. When they all stop, too, nobody is waited for.
+   * Tells the managers that this node is stopping or leaving. Call {@link #close} afterwards.
+   * Blocks until a leader has committed the report, for {@code patience} at most. The report is
+   * sent again in each new session, because a lost leader may never answer. Returns early if all
+   * managers are stopping too.
    *
-   * @return whether they know
+   * @return whether the report was committed
    */
   public boolean farewell(Farewell why, Duration patience) {
     AgentMessage.Statuses last = new AgentMessage.Statuses(false, List.of(), Optional.of(why));
@@ -142,14 +142,14 @@ public final class ManagerSession implements AutoCloseable {
     return false;
   }
 
-  /** What came of a last word. */
+  /** The outcome of sending the farewell in one session. */
   private record Told(Session to, boolean taken) {}
 
   private synchronized boolean mayBeHeard() {
     return !stepper.isOver() && !stepper.managersAreGone();
   }
 
-  /** Ends everything; the managers find out by themselves. */
+  /** Stops all threads without notifying the managers. */
   @Override
   public void close() {
     tell(SessionStepper::close);
@@ -172,7 +172,7 @@ public final class ManagerSession implements AutoCloseable {
     }
   }
 
-  /** What is to be done now, once there is something. */
+  /** Blocks until the stepper has an action, and returns it. */
   private synchronized SessionAction awaited() {
     SessionAction next = stepper.next(nowMillis());
     while (next instanceof SessionAction.Await await) {
@@ -186,7 +186,7 @@ public final class ManagerSession implements AutoCloseable {
     return next;
   }
 
-  /** Something has happened: what is next may be due earlier than the threads wait for it. */
+  /** Passes an event to the stepper and wakes the threads: an action may now be due earlier. */
   private synchronized void tell(Consumer<SessionStepper> event) {
     event.accept(stepper);
     notifyAll();
@@ -197,9 +197,8 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   /**
-   * Whatever goes wrong in it ends with it: a node whose thread is gone never has a session again.
-   * An interceptor may throw an exception that is not declared, and a class that cannot be loaded
-   * is an error.
+   * Runs one session and catches all failures, because a node that loses this thread never
+   * reconnects. Interceptors may throw undeclared exceptions, and class loading throws errors.
    */
   private void connect() {
     Ending how = Ending.NO_SESSION;
@@ -276,7 +275,7 @@ public final class ManagerSession implements AutoCloseable {
   }
 
   private Ending live(Session session, ManagerMessage.SessionStarted started) {
-    open = Optional.of(new Open(session, Thread.currentThread())); // who is told may end it at once
+    open = Optional.of(new Open(session, Thread.currentThread())); // first: opened() may end it
     events.opened(session, started);
     tell(step -> step.opened(started.heartbeatPeriod(), nowMillis()));
     complaints.forget();
@@ -302,7 +301,7 @@ public final class ManagerSession implements AutoCloseable {
     return how;
   }
 
-  /** An interrupt was for the session, not for what its thread does next. */
+  /** Also clears the interrupt flag, which was meant only to end this session. */
   private synchronized void over() {
     open = Optional.empty();
     if (Thread.interrupted()) {
@@ -344,8 +343,8 @@ public final class ManagerSession implements AutoCloseable {
     } catch (ManagerFailure.NoSession | ManagerFailure.NotLeader e) {
       end(session);
     } catch (Exception | Error e) {
-      // The stream's silence decides whether the session is over; the next beat comes anyway. Not
-      // only what is declared: whoever guards the call may be interrupted between two tries.
+      // Only the stream's timeout ends the session, and the next heartbeat is sent anyway. The
+      // retry interceptor may throw an undeclared InterruptedException.
       LOG.log(Level.DEBUG, "a heartbeat failed: {0}", e.toString());
     }
   }

@@ -26,7 +26,6 @@ import javax.net.ssl.TrustManager;
 
 /** Mutual TLS 1.3 with this node's certificate; the other side must be a manager of the swarm. */
 public final class NodeTls {
-  /** The only version that is spoken. */
   static final String PROTOCOL = "TLSv1.3";
 
   private static final char[] IN_MEMORY_ONLY = {};
@@ -40,7 +39,7 @@ public final class NodeTls {
   }
 
   /**
-   * With the three files of a node.
+   * Loads the node's certificate, key and root certificates.
    *
    * @throws ManagerFailure.Refused if they do not fit together or cannot be read
    */
@@ -81,7 +80,7 @@ public final class NodeTls {
     return safe;
   }
 
-  /** Whom this node trusts, as its description shows it. */
+  /** Returns the trust root and issuer for the node's description. */
   public TlsInfo shown() {
     return shown;
   }

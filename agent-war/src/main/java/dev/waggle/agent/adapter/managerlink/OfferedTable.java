@@ -7,13 +7,13 @@ import dev.waggle.protocol.network.TableDigest;
 import java.util.Optional;
 
 /**
- * The network table whose digest opens a session. It fills in what the leader leaves out of the
- * session's first table, so the rest of the agent sees a whole one. It is the table that the digest
- * was taken of, whatever the node holds by then. From there it follows the stream, because a lean
- * message refers to all that was sent, even if the agent has refused it. Thread-safe.
+ * Restores full network tables from the leader's abridged messages. The node sends a digest of its
+ * table when it opens a session, and the leader omits the unchanged rows. This class fills them in
+ * from the digested table, even if the node holds another by then. It then applies every message,
+ * even one that the agent refuses, because later messages refer to all that was sent. Thread-safe.
  */
 final class OfferedTable {
-  /** A smaller table costs the leader little more than its digest. */
+  /** Smaller tables get no digest: sending them whole costs the leader little more. */
   static final int LEAST_ROWS = 200;
 
   private Optional<Offer> offer = Optional.empty();
@@ -34,7 +34,7 @@ final class OfferedTable {
   }
 
   /**
-   * The message with all rows that it stands for.
+   * Returns the message with its omitted rows filled in.
    *
    * @throws ManagerFailure.Unreachable if it leaves out rows that were not offered or sent
    */

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What a session asks of its node and tells it; called on the session's own threads. */
+/** The callbacks from a session to its node. Called on the session's own threads. */
 public interface SessionEvents {
-  /** How this node introduces itself now; empty while it cannot. */
+  /** Returns the message that opens a session; empty while the node is not ready to send it. */
   Optional<AgentMessage.Hello> hello();
 
   /** The latest epoch in which that manager may open a session; empty if any will do. */
@@ -22,29 +22,27 @@ public interface SessionEvents {
     return NetworkTable.EMPTY;
   }
 
-  /** What the next heartbeat says. */
   AgentMessage.Heartbeat heartbeat();
 
-  /** Managers known from elsewhere, best first. */
+  /** Returns the managers that the node knows of, in order of preference. */
   List<ManagerAddress> knownManagers();
 
-  /** A session is open. */
   void opened(ManagerClient.Session session, ManagerMessage.SessionStarted started);
 
-  /** A message of the assignment stream, in order. */
+  /** Receives each message of the assignment stream, in order. */
   void told(ManagerClient.Session session, ManagerMessage message);
 
   /** A session has ended; another one will be opened. */
   void ended(ManagerClient.Session session, String why);
 
   /**
-   * Whether word from there counts: not if it is from below the highest fence.
+   * Whether a message is current, which means not below the highest fence seen.
    *
-   * @param from empty if an older manager does not say it
+   * @param from the message's fence; empty if an older manager sent none
    */
   boolean isHeard(Optional<Fence> from);
 
-  /** A manager answers that is in a later epoch of the swarm than this node follows. */
+  /** Called when a manager refuses the session because it is in a later epoch than this node. */
   void refusedByLaterEpoch(long epoch, ManagerAddress by);
 
   /** A manager's state does not list this node's key. That manager may only be behind. */

@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * An idle connection to each manager, on which that manager may call this node. When it does, the
- * connection is that call's, and the next one is dialed. Shared between threads; no method blocks.
+ * Keeps an idle connection to each manager, on which the manager can call this node for logs or
+ * exec. A call takes over the connection, and a new one is dialed. Thread-safe; never blocks.
  */
 public final class Standby {
   private static final Logger LOG = System.getLogger(Standby.class.getName());
@@ -36,10 +36,10 @@ public final class Standby {
 
   private static final int MOST_HEAD_BYTES = 4 << 10;
 
-  /** To one manager, which keeps well below that by itself. */
+  /** The limit per manager. A manager's own limit is well below it. */
   private static final int MOST_CONNECTIONS = 256;
 
-  /** In seconds; by name, since the server hides the JDK's class of these options. */
+  /** Values are seconds. Options are found by name: the server hides ExtendedSocketOptions. */
   private static final Map<String, Integer> KEEP_ALIVE =
       Map.of("TCP_KEEPIDLE", 10, "TCP_KEEPINTERVAL", 2);
 
@@ -50,7 +50,7 @@ public final class Standby {
     void answer(NodeId self, Socket call) throws IOException;
   }
 
-  /** Makes a connection safe. */
+  /** Wraps a connected socket in TLS. */
   @FunctionalInterface
   interface Handshake {
     Socket over(Socket plain) throws IOException;
@@ -69,7 +69,7 @@ public final class Standby {
     this.callees = Map.copyOf(callees);
   }
 
-  /** As whom this node dials from now on. */
+  /** Sets the identity and certificate for new connections, and redials the idle ones. */
   public void use(NodeId node, NodeTls tls) {
     dialAs(node, tls::secure);
   }
@@ -79,7 +79,7 @@ public final class Standby {
     dialing.values().forEach(Dialing::redial);
   }
 
-  /** These may call from now on. Calls of all others end. */
+  /** Sets the managers that may call this node, and ends the calls of all others. */
   public synchronized void keep(List<ManagerAddress> managers) {
     dialing.forEach(
         (manager, kept) -> {
@@ -97,7 +97,7 @@ public final class Standby {
     private final ManagerAddress manager;
     private final Thread thread = Threads.daemon("waggle-agent-standby", this::run);
 
-    /** Beneath TLS, whose own close would wait for a write that is stuck. */
+    /** The TCP sockets. Closing a TLS socket would wait for a stuck write. */
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
     private final Set<Socket> waiting = ConcurrentHashMap.newKeySet();
@@ -112,7 +112,7 @@ public final class Standby {
       return this;
     }
 
-    /** No new call comes on a connection that was made with roots of before. */
+    /** Closes idle connections, because they were verified against the old root certificates. */
     void redial() {
       waiting.stream().filter(waiting::remove).forEach(this::close);
     }
@@ -144,7 +144,7 @@ public final class Standby {
                   2 * pause,
                   e instanceof ProtocolException ? REFUSED_PAUSE_MILLIS : UNREACHED_PAUSE_MILLIS);
           try {
-            // By chance, or all nodes would shake hands at once when a manager is back.
+            // Jitter, or all nodes would start TLS handshakes at once when a manager is back.
             Thread.sleep(ThreadLocalRandom.current().nextLong(pause / 2, pause + 1));
           } catch (InterruptedException interrupted) {
             return;
@@ -198,7 +198,7 @@ public final class Standby {
     plain.connect(new InetSocketAddress(address.getHost(), address.getPort()), DIAL_MILLIS);
     plain.setSoTimeout(DIAL_MILLIS);
     plain.setTcpNoDelay(true);
-    // Nothing else tells of a manager that lost its power, or keeps a NAT from forgetting.
+    // TCP keepalive detects a manager that lost power, and keeps NAT entries alive.
     plain.setKeepAlive(true);
     for (SocketOption<?> option : plain.supportedOptions()) {
       Integer seconds = KEEP_ALIVE.get(option.name());
@@ -213,7 +213,7 @@ public final class Standby {
     socket.setOption(option, option.type().cast(value));
   }
 
-  /** Asks for that path, after which the connection is HTTP no longer. */
+  /** Upgrades the connection from HTTP to a raw stream at the given path. */
   static void upgrade(Socket call, String path) throws IOException {
     String request =
         "GET " + path + " HTTP/1.1\r\nHost: manager\r\nConnection: Upgrade\r\nUpgrade: tcp\r\n\r\n";

@@ -27,7 +27,7 @@ final class AuditFile {
       return EngineJson.log()
           .fromJson(HostFiles.read(file).getBytes(StandardCharsets.UTF_8), Audit.class);
     } catch (RuntimeException e) {
-      return Audit.CLEAN; // there is none, or it is another version's
+      return Audit.CLEAN; // the file is missing, or from another version
     }
   }
 

@@ -31,9 +31,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/**
- * The requests for bridges, on a thread of their own: an engine that hangs holds up no balancer.
- */
+/** Calls {@link Bridges} on its own thread, so that a hung engine cannot stall load balancing. */
 final class BridgeOrders {
   private static final Logger LOG = System.getLogger(BridgeOrders.class.getName());
 
@@ -45,7 +43,7 @@ final class BridgeOrders {
   private final ExecutorService thread =
       Executors.newSingleThreadExecutor(work -> Threads.daemon("waggle-bridges", work));
 
-  /** The newest order of each swarm that is not begun yet. */
+  /** The newest queued request of each swarm. */
   private final Map<ClusterId, Site> waiting = new ConcurrentHashMap<>();
 
   private final AtomicBoolean devicesChanged = new AtomicBoolean();
@@ -55,15 +53,15 @@ final class BridgeOrders {
   private volatile Runnable changed = () -> {};
   private final EngineRestart restart = new EngineRestart(() -> changed.run());
 
-  /** Confined to the thread. */
+  /** Accessed only on {@link #thread}. */
   private boolean auditFailed;
 
   /**
-   * What the runtime said last.
+   * The runtime's latest result.
    *
-   * @param asked the networks that it has answered for
-   * @param idle those that it was told are idle
-   * @param fault why it has not answered since
+   * @param asked the networks that the result covers
+   * @param idle the networks that the request marked as idle
+   * @param fault the error, if a later request has failed
    */
   record Delivery(
       Set<NetworkId> asked,
@@ -73,23 +71,20 @@ final class BridgeOrders {
       Audit audit,
       Optional<String> fault) {}
 
-  /**
-   * @param directory for the files of this kernel's mesh
-   */
   BridgeOrders(Bridges bridges, Path directory) {
     this.bridges = bridges;
     this.lastAudit = new AuditFile(directory);
     this.clients = new ClientSurvey(directory);
   }
 
-  /** Tells when there is another delivery, or the firewall is due. */
+  /** Sets the listener that is called when the result changes or the firewall needs a check. */
   void watch(Runnable told) {
     changed = told;
     bridges.watch(this::again);
     bridges.whenWatchBreaks(restart::streamBroke);
   }
 
-  /** Waits only for this kernel's first audit: what it returns may be of an earlier order. */
+  /** Queues a request and returns the last result. Waits only for the first audit since boot. */
   Delivery order(Site site, boolean repair) {
     boolean blind = ordered.isEmpty() && !lastAudit.exists();
     if (ordered.isEmpty()) {
@@ -117,7 +112,7 @@ final class BridgeOrders {
     return delivery;
   }
 
-  /** Blocks until the runtime has dealt with all orders so far, for a few seconds at most. */
+  /** Blocks until the runtime has dealt with all queued requests, for a few seconds at most. */
   void settle() {
     try {
       thread.submit(() -> {}).get(SETTLING.toMillis(), TimeUnit.MILLISECONDS);
@@ -136,7 +131,7 @@ final class BridgeOrders {
     return clients.last();
   }
 
-  /** Asks the runtime again, and tells on any thread when it has answered or failed. */
+  /** Repeats the last request, and runs {@code done} when it has succeeded or failed. */
   synchronized void refresh(Runnable done) {
     again();
     if (!thread.isShutdown()) {
@@ -144,17 +139,17 @@ final class BridgeOrders {
     }
   }
 
-  /** Whether a bridge has come or gone since the last call: a recreated one is bare. */
+  /** Whether a bridge was added or removed since the last call. A new one is not wired up yet. */
   boolean takeChange() {
     return devicesChanged.getAndSet(false);
   }
 
-  /** Whether the engine may flush its chains any moment. If so, the watcher is told again soon. */
+  /** Whether the engine may flush its iptables chains soon. If so, the listener is called again. */
   boolean mayBeRestarting() {
     return restart.poll();
   }
 
-  /** Another node of this machine gives the orders now. */
+  /** Drops the last request, because another node of this machine now manages the bridges. */
   void forget() {
     ordered = Optional.empty();
   }
@@ -221,7 +216,7 @@ final class BridgeOrders {
     }
   }
 
-  /** If it fails the bridges are there all the same, and the last findings stay. */
+  /** Returns the previous audit if this one fails. The bridges remain usable. */
   private Audit audit(Site site, Kept kept, Audit last) {
     Audit audit = last;
     try {

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The engine's last word on its {@link DnsClients}. A file keeps it, since the engine may not
- * answer when the next JVM takes the mesh over. Renewed on one thread, and read on any.
+ * Caches the engine's {@link DnsClients}. A file keeps it, since the engine may not answer when the
+ * next JVM takes the mesh over. Renewed on one thread, and read on any.
  */
 final class ClientSurvey {
   private static final Logger LOG = System.getLogger(ClientSurvey.class.getName());
@@ -38,7 +38,7 @@ final class ClientSurvey {
     }
   }
 
-  /** Returns whether there is news. If the engine does not answer, its last word stays. */
+  /** Returns whether the clients have changed. Keeps the old value if the engine fails. */
   boolean renew(Bridges bridges, Bridges.Kept kept) {
     Optional<DnsClients> before = last;
     try {

@@ -23,7 +23,7 @@ public final class Connects {
 
   private Connects() {}
 
-  /** Those that were accepted or refused; blocks for less than a second. */
+  /** Returns the probes whose connect was accepted or refused. Blocks for less than a second. */
   public static Set<Check> answered(List<Check> checks) {
     Set<Check> answered = new HashSet<>();
     List<SocketChannel> sockets = new ArrayList<>();
@@ -58,7 +58,7 @@ public final class Connects {
     return answered;
   }
 
-  /** Begins the connect or ends it; closes the socket once there is a verdict. */
+  /** Starts or finishes the connect, and closes the socket once the result is known. */
   private static void advance(SocketChannel socket, Check check, Set<Check> answered)
       throws IOException {
     try {

@@ -8,12 +8,12 @@ import dev.waggle.agent.os.Programs;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Makes the kernel forget the flows whose task has left. */
+/** Deletes the conntrack entries of flows whose task is gone. */
 final class Conntrack {
   private static final Pattern FLOW =
       Pattern.compile("dst=(\\S+) sport=\\d+ dport=(\\d+) .*?src=(\\S+)");
 
-  /** A new connection replaces the entry of one that has ended, and most have. */
+  /** Closed connections, the majority, are skipped: a new connection replaces their entry. */
   private static final Pattern ENDED = Pattern.compile(" (TIME_WAIT|CLOSE) ");
 
   private UdpFlows before = UdpFlows.NONE;

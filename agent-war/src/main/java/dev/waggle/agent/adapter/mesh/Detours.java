@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The {@link Detour}s in the containers of this machine. They end with their containers; a file
- * tells the next JVM of the others.
+ * The {@link Detour}s in the containers of this machine. A detour ends with its container. A file
+ * lists the installed ones, so that the agent finds them after a restart.
  */
 final class Detours {
   /** 127.0.0.11, as the kernel lists the address of a socket. */
@@ -61,7 +61,7 @@ final class Detours {
       installed.addAll(
           json.length == 0 ? List.of() : EngineJson.log().listFromJson(json, Installed.class));
     } catch (MalformedJsonException e) {
-      HostFiles.delete(file); // those that are wanted are installed again
+      HostFiles.delete(file); // the wanted detours are installed again
     }
   }
 
@@ -69,7 +69,7 @@ final class Detours {
     return installed.stream().map(Installed::detour).collect(Collectors.toSet());
   }
 
-  /** Call it before their resolvers go. */
+  /** Removes all other detours. Call it before their resolvers are stopped. */
   void retain(Set<Detour> wanted) {
     for (Installed one : List.copyOf(installed)) {
       if (!wanted.contains(one.detour())) {
@@ -83,7 +83,7 @@ final class Detours {
   }
 
   /**
-   * Call it when their resolvers answer.
+   * Installs the wanted detours. Call it once their resolvers answer.
    *
    * @param repair whether to check the ones that are installed
    * @return what went wrong
@@ -116,7 +116,7 @@ final class Detours {
     if (now.isPresent() && tcp.isPresent()) {
       installed.removeIf(old -> old.detour().equals(detour));
       installed.add(now.get());
-      write(); // first: rules that nobody knows of would outlast their resolver
+      write(); // record first: unrecorded rules would outlive their resolver
       try {
         change(detour, detour.rules(now.get().udp(), tcp.get()), true).orThrow();
       } catch (NetworkFailure e) {
@@ -133,7 +133,7 @@ final class Detours {
         List.of("nsenter", namespace, "sh", "-ec", CHANGE, detour.ip(), on ? "1" : "0"), rules);
   }
 
-  /** Empty if the process has ended, or is no container's. */
+  /** Returns the process's network namespace; empty if it has exited or shares the agent's. */
   private static Optional<String> namespace(Detour detour) {
     try {
       Path own = Files.readSymbolicLink(Path.of("/proc/self/ns/net"));

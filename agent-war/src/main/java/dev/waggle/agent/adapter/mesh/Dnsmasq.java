@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param canRefuse whether it has {@code --filter-rr}, with which it answers AAAA and MX of its own
  *     names and can refuse the rest
- * @param user whom it runs as; not nobody where that can be helped, since plain processes do
+ * @param user the user it runs as; {@code nobody} only as a fallback, since process tasks use that
  */
 record Dnsmasq(boolean canRefuse, String user, int uid) {
   private static final Logger LOG = System.getLogger(Dnsmasq.class.getName());
@@ -61,21 +61,21 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
   }
 
   /**
-   * All but the files and the port.
+   * Returns the command-line options, except those for files and the port.
    *
    * @param outside how many servers it forwards to
    */
   List<String> options(int outside) {
     List<String> options = new ArrayList<>(COMMON);
     options.add("--user=" + user);
-    // The filter would also empty the answers from outside.
+    // The filter would also strip records from forwarded answers.
     options.addAll(
         canRefuse && outside == 0
             ? List.of("--filter-rr=AAAA,MX", "--cache-size=0")
             : List.of("--cache-size=10000"));
     if (outside > 1) {
-      // As Docker: else the fastest is asked, which may not know private names. With this option
-      // the last server's refusal does not reach a client without EDNS.
+      // As in Docker. Else the fastest server is used, which may not know private names. With this
+      // option the last server's refusal does not reach a client without EDNS.
       options.add("--strict-order");
       if (canRefuse) {
         // Else only a client's retry reaches the next server, and the engine gives up after 4 s.
@@ -85,7 +85,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     return options;
   }
 
-  /** Returns when it listens. */
+  /** Starts dnsmasq, and returns once it listens. */
   static ProcessHandle start(List<String> options, int port, Path pidFile) {
     List<String> command = new ArrayList<>(List.of(Programs.path("dnsmasq")));
     command.addAll(options);
@@ -97,7 +97,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     quiet.addAll(command);
     if (!Programs.run(quiet, "").isWell()) {
       command.set(0, "dnsmasq");
-      Programs.Ended loud = Programs.run(command, ""); // to hear why
+      Programs.Ended loud = Programs.run(command, ""); // again with stderr, to get the error
       if (!loud.isWell()) {
         throw new NetworkFailure(whyNot(loud, HostNeeds.CONFINEMENT));
       }
@@ -115,8 +115,8 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
   }
 
   /**
-   * Whether it got no inotify watch in time. It then runs, but reads nothing of {@code --hostsdir}.
-   * It adds the watch only after {@link #start} may have returned.
+   * Whether dnsmasq got no inotify watch in time. It then runs, but reads nothing of {@code
+   * --hostsdir}. It adds the watch only after {@link #start} may have returned.
    *
    * @param process its directory in {@code /proc}; false if that cannot be read
    */
@@ -138,7 +138,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     }
   }
 
-  /** Whether it runs or waits for a processor just now. */
+  /** Whether the process is running or runnable right now. */
   static boolean isBusy(ProcessHandle process) {
     return HostFiles.read(Path.of("/proc", String.valueOf(process.pid()), "stat")).contains(") R ");
   }
@@ -148,7 +148,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     return DELETED_CODE.matcher(HostFiles.read(Path.of("/proc/" + process.pid(), "maps"))).find();
   }
 
-  /** Has them read their files again. */
+  /** Makes the processes reread their files. */
   static void reload(List<ProcessHandle> processes) {
     if (!processes.isEmpty()) {
       List<String> command = new ArrayList<>(List.of("sh", "-c", "kill -HUP \"$@\"", "sh"));
@@ -166,7 +166,7 @@ record Dnsmasq(boolean canRefuse, String user, int uid) {
     }
   }
 
-  /** The resolvers of an older version made it their user's, who could close it to all others. */
+  /** Gives /dev/null back to root. An older version's dnsmasq took it, and could lock it. */
   private static void giveBackNullDevice() {
     try {
       if (List.of("dnsmasq", "nobody").contains(Files.getOwner(NULL_DEVICE).getName())) {

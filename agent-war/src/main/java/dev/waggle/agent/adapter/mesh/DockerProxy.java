@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The engine's {@code docker-proxy}, which takes IPv6 clients of a port to its IPv4 side. */
+/** Runs the engine's {@code docker-proxy} to relay a published port's IPv6 clients to IPv4. */
 record DockerProxy(Path program, int uid) {
   private static final String NAME = "docker-proxy";
 
@@ -20,8 +20,8 @@ record DockerProxy(Path program, int uid) {
   private static final int UDP_SOCKETS = 4_096;
 
   /**
-   * Runs it in a session of its own, so that it outlives the node. It reports on descriptor 3, and
-   * ignores the last word, by which it is found again.
+   * Runs the proxy in its own session, so that it outlives the node. The proxy reports its start on
+   * descriptor 3. It ignores the last argument, which identifies the process later.
    */
   private static final String DETACH =
       """
@@ -29,7 +29,7 @@ record DockerProxy(Path program, int uid) {
         3>&1 >/dev/null 2>&1 </dev/null | timeout 10 cat
       """;
 
-  /** It runs as the resolvers' user, whom no task can signal. */
+  /** Finds the program. It runs as the resolvers' user, so that no task can signal it. */
   static Optional<DockerProxy> ofHost() {
     return Programs.find(NAME)
         .or(
@@ -42,8 +42,8 @@ record DockerProxy(Path program, int uid) {
   }
 
   /**
-   * Returns when it listens. It does not dial loopback: without the rules it would open whatever
-   * program listens there.
+   * Starts the proxy, and returns once it listens. Its target is not loopback: without the mesh's
+   * rules, that would expose whatever program listens there.
    */
   ProcessHandle start(HostPort port, Path pidFile) {
     String rights =

@@ -7,9 +7,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time from a break of the engine's event stream until shortly after it answers again. An
- * engine that starts flushes its chains before it answers, so no event tells when: the firewall is
- * polled.
+ * Tracks a possible engine restart, from a break of the event stream until shortly after the engine
+ * answers again. A starting engine flushes its iptables chains before it sends any event, so the
+ * firewall is polled during that time.
  */
 final class EngineRestart {
   private static final Duration POLL = Duration.ofMillis(500);
@@ -38,7 +38,7 @@ final class EngineRestart {
     return breaks;
   }
 
-  /** The engine has answered a request that began after so many {@link #breaks}. */
+  /** Records a response to a request that was sent when {@link #breaks} was {@code after}. */
   synchronized void answered(long after) {
     if (after > answeredBreaks) {
       answeredBreaks = after;
@@ -46,7 +46,7 @@ final class EngineRestart {
     }
   }
 
-  /** Whether it lasts. If so, the caller is woken soon to ask again. */
+  /** Whether the restart may still be in progress. If so, schedules a wake-up to poll again. */
   synchronized boolean poll() {
     boolean lasts = breaks > answeredBreaks || overAtNanos - System.nanoTime() > 0;
     if (lasts && !scheduled && !timer.isShutdown()) {

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The published ports, bound but not listening: the mesh steals no program's port, and none takes
- * one of the mesh.
+ * Reserves the published ports by binding them without listening. So the mesh never takes over
+ * another program's port, and no program can bind a published one.
  */
 final class HeldPorts {
   private static final String SERVED = "ports";
@@ -35,20 +35,17 @@ final class HeldPorts {
   private Set<HostPort> ipv4Only = Set.of();
 
   /**
-   * What cannot be held.
+   * The result for ports that could not be reserved.
    *
-   * @param yielded the ports that stay with the programs that have them
+   * @param yielded the ports that are left to the programs that have bound them
    */
   record Taken(Set<HostPort> yielded, List<String> troubles) {}
 
-  /**
-   * @param directory of this kernel's mesh
-   */
   HeldPorts(Path directory) {
     this.served = directory.resolve(SERVED);
   }
 
-  /** Those that the rules of this kernel were last written for, unless they are that swarm's. */
+  /** Returns the ports that the kernel's rules publish for swarms other than {@code own}. */
   static List<String> ofOtherSwarms(Path directory, Optional<ClusterId> own) {
     return HostFiles.read(directory.resolve(SERVED))
         .lines()
@@ -58,10 +55,10 @@ final class HeldPorts {
   }
 
   /**
-   * Holds these and no others. No socket holds a port while the node restarts, but its rules stay.
-   * So a program that binds it then has got none of its clients, and does not get them later.
+   * Reserves exactly these ports. While the node restarts, a port is unbound but its rules stay. A
+   * program that binds it then never had its clients, so the port is not yielded to that program.
    *
-   * @param proxied those of which the {@link Ipv6Proxies} hold the IPv6 side
+   * @param proxied the ports whose IPv6 side {@link Ipv6Proxies} has bound
    */
   Taken keep(ClusterId swarm, Set<HostPort> wanted, Set<HostPort> proxied) {
     Map<HostPort, String> taken = hold(wanted, proxied);
@@ -86,23 +83,23 @@ final class HeldPorts {
     return new Taken(yielded, taken.values().stream().sorted().toList());
   }
 
-  /** Closes the sockets; the ports stay the mesh's. */
+  /** Closes the sockets. The ports stay published. */
   void release() {
     hold(Set.of(), Set.of());
   }
 
-  /** Until the next {@link #keep}. */
+  /** Unbinds one port until the next {@link #keep}. */
   void release(HostPort port) {
     Optional.ofNullable(held.remove(port)).ifPresent(HeldPorts::close);
   }
 
-  /** The rules are gone: the ports are anybody's. */
+  /** Frees the ports for good. Call it after the mesh's rules are removed. */
   void giveUp() {
     release();
     HostFiles.delete(served);
   }
 
-  /** Returns those that cannot be had, each with the reason. */
+  /** Binds the ports. Returns those that failed, each with the reason. */
   private Map<HostPort, String> hold(Set<HostPort> wanted, Set<HostPort> proxied) {
     for (HostPort port : List.copyOf(held.keySet())) {
       if (!wanted.contains(port) || proxied.contains(port) != ipv4Only.contains(port)) {
@@ -141,8 +138,7 @@ final class HeldPorts {
       socket = tcp ? SocketChannel.open() : DatagramChannel.open();
     }
     try {
-      // Closed connections of the program before are not in the way, and later programs are
-      // refused.
+      // On for the bind, to ignore connections in TIME_WAIT. Then off, so that later binds fail.
       socket.setOption(StandardSocketOptions.SO_REUSEADDR, tcp);
       socket.bind(new InetSocketAddress(port.number()));
       return socket.setOption(StandardSocketOptions.SO_REUSEADDR, false);

@@ -12,10 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/**
- * Small texts in {@code /proc}, {@code /etc} and {@code /run}. Changes throw {@link
- * NetworkFailure}.
- */
+/** Reads and writes small files of the host. Writes throw {@link NetworkFailure}. */
 final class HostFiles {
   private static final Path IPV4 = Path.of("/proc/sys/net/ipv4");
 
@@ -23,8 +20,7 @@ final class HostFiles {
 
   /** Empty if it cannot be read. */
   static String read(Path file) {
-    // Not Files.readString: a setting of the kernel tells nothing after the first read, of one
-    // byte.
+    // Not Files.readString: it reads one byte first, and a sysctl file answers only one read.
     try (InputStream in = Files.newInputStream(file)) {
       ByteArrayOutputStream text = new ByteArrayOutputStream();
       byte[] part = new byte[8192];
@@ -37,7 +33,7 @@ final class HostFiles {
     }
   }
 
-  /** Replaces a file at once, for all to read; whether it had another content. */
+  /** Atomically replaces a world-readable file. Returns whether the content has changed. */
   static boolean replace(Path file, String text) {
     if (Files.exists(file) && read(file).equals(text)) {
       return false;
@@ -58,7 +54,7 @@ final class HostFiles {
     }
   }
 
-  /** A number may be another program's by now: the command line must name the file. */
+  /** Returns the pid file's process. Pids are reused, so its command line must name the file. */
   static Optional<ProcessHandle> process(Path pidFile) {
     return Optional.of(read(pidFile).strip())
         .filter(pid -> pid.matches("[0-9]{1,9}"))
@@ -86,7 +82,7 @@ final class HostFiles {
     Files.writeString(setting, value);
   }
 
-  /** Changes such a setting, unless its device is gone. */
+  /** Changes a setting below {@code net.ipv4}, unless its device is gone. */
   static void set(String name, String value) {
     String now = setting(name);
     try {

@@ -25,7 +25,7 @@ final class HostNeeds {
 
   private HostNeeds() {}
 
-  /** What is missing, and what to type. */
+  /** Describes what the host lacks, with the command that fixes it; empty if nothing. */
   static Optional<String> lack() {
     return lack(
             hasCapability(NET_ADMIN), program -> Programs.find(program).isPresent(), DISTRIBUTION)
@@ -72,15 +72,15 @@ final class HostNeeds {
     return refusal(KernelTrial.WIREGUARD).isEmpty();
   }
 
-  /** The kernel is asked, and nothing is committed. */
+  /** Checks for conntrack timeout policies with a dry run of {@code nft}. */
   static boolean kernelHasTimeouts() {
     return Programs.run("nft --check -f -", MeshRules.timeoutTrial()).isWell();
   }
 
   /**
-   * Not before a network is needed: the module sends the frames of all bridges to the firewall.
+   * Loads br_netfilter. Call it only when needed: it sends all bridges' frames to the firewall.
    *
-   * @throws NetworkFailure if it is not to be had
+   * @throws NetworkFailure if the module cannot be loaded
    */
   static void loadBridgeFilter() {
     if (!Files.exists(Path.of("/proc/sys/net/bridge"))
@@ -91,7 +91,7 @@ final class HostNeeds {
     }
   }
 
-  /** Where no trial is possible, the first network shows what is missing. */
+  /** Returns the trial's error. Empty also if it cannot run: the first network will then fail. */
   private static Optional<String> refusal(KernelTrial trial) {
     if (!hasCapability(SYS_ADMIN) || Programs.find("unshare").isEmpty()) {
       return Optional.empty();

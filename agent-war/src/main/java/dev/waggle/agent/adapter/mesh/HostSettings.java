@@ -12,7 +12,7 @@ final class HostSettings {
   static void keep(MeshPlan plan) {
     List<String> bridges = plan.networks().stream().map(one -> Devices.bridge(one.id())).toList();
     HostFiles.set("ip_forward", "1");
-    // A task answers a client by its default route, which need not be the way that the client came.
+    // A task replies by its default route, which may differ from the path of the request.
     set("docker0", "rp_filter", "2");
     // The gateway is no address of the host. Of a device's value and that of "all" the larger one
     // counts, and 4 is reserved: it ignores nothing.
@@ -25,7 +25,7 @@ final class HostSettings {
     }
     for (NetworkRow network : plan.networks()) {
       if (network.subnets().size() > 1) {
-        // Containers look for what lies between the subnets on their own link.
+        // Containers send ARP for addresses in the gaps between the subnets, too.
         String bridge = Devices.bridge(network.id());
         set(bridge, "proxy_arp", "1");
         HostFiles.set("neigh/" + bridge + "/proxy_delay", "0");
@@ -38,7 +38,7 @@ final class HostSettings {
     return HostFiles.setting("conf/docker0/route_localnet").equals("1");
   }
 
-  /** No bridge can answer ARP under that filter, and no device can opt out of the one for all. */
+  /** Moves arp_filter from "all" to each device, so that the bridges can turn it off. */
   private static void spreadArpFilter() {
     if (HostFiles.setting("conf/all/arp_filter").equals("1")) {
       set("default", "arp_filter", "1");

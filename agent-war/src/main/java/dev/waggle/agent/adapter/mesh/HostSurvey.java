@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads the host's addresses and routes; needs no privilege, and a program only beside a mesh. */
+/** Reads the host's addresses and routes, unprivileged. Runs {@code ip} only if a mesh exists. */
 public final class HostSurvey {
   private static final int DESTINATION = 1;
   private static final int MASK = 7;
@@ -75,7 +75,7 @@ public final class HostSurvey {
         .anyMatch(line -> line.length > SCOPE && line[SCOPE].equals("00"));
   }
 
-  /** Behind the stub of systemd-resolved, those that it asks. */
+  /** Returns the host's nameservers, or the upstream ones if it uses systemd-resolved's stub. */
   private static List<String> nameservers() {
     List<String> named = nameservers("/etc/resolv.conf");
     List<String> behind =
@@ -92,13 +92,13 @@ public final class HostSurvey {
         .toList();
   }
 
-  /** The source address that the kernel picks for a packet to this one. Nothing is sent. */
+  /** The source address that the kernel picks for a packet to this address. Nothing is sent. */
   static Optional<String> sourceTowards(String ip) {
     return Routing.source(new InetSocketAddress(ip, 0).getAddress())
         .map(InetAddress::getHostAddress);
   }
 
-  /** The engine refuses a second network on them, also to another swarm on this machine. */
+  /** Returns the mesh's subnets. The engine refuses a second network on them, for any swarm. */
   private static Stream<Routed> meshSubnets(List<Owned> addresses, IpListings ip) {
     if (addresses.stream().noneMatch(owned -> owned.ip().equals(Wiring.HOST))) {
       return Stream.empty();
@@ -110,7 +110,7 @@ public final class HostSurvey {
             route -> new Routed(route.path("dev").asText(), Subnet.of(route.path("dst").asText())));
   }
 
-  /** The names of this product's devices of a kind, of whatever swarm. */
+  /** Returns the names of Waggle's devices of one kind, across all swarms. */
   static Set<String> devices(String kind) {
     return devices().stream().filter(name -> Devices.is(kind, name)).collect(Collectors.toSet());
   }
@@ -142,11 +142,11 @@ public final class HostSurvey {
         }
       }
     } catch (SocketException e) {
-      return; // it went while the others were read
+      return; // the device was removed meanwhile
     }
   }
 
-  /** A router advertisement may lower it, and leaves the device's own as it is. */
+  /** A router advertisement may set the IPv6 MTU below the device's MTU. */
   private static int ipv6Mtu(NetworkInterface device) throws SocketException {
     String mtu = KernelIpv6.get(device.getName(), "mtu");
     return mtu.isEmpty() ? device.getMTU() : Integer.parseInt(mtu);
@@ -156,7 +156,7 @@ public final class HostSurvey {
     return HostFiles.read(Path.of(file)).lines().map(line -> line.strip().split("\\s+"));
   }
 
-  /** The kernel prints the bytes of an address as a number of this machine. */
+  /** The kernel prints an address as a hex number in host byte order. */
   private static long number(String hex) {
     int bits = Integer.parseUnsignedInt(hex, 16);
     return Integer.toUnsignedLong(

@@ -15,14 +15,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What {@code ip} lists during one reconciliation. To start a program costs far more than a
- * listing, so one program lists all, and that holds until the node changes something.
+ * Caches the output of {@code ip} during one reconciliation. Starting a process costs far more than
+ * a listing, so one process lists everything. A change clears the cache.
  */
 final class IpListings {
-  /** With the options that it needs when it is asked alone. */
+  /** A listing, with the options that it needs when it runs on its own. */
   enum Query {
     ADDRESSES("-4", "address show type bridge"),
-    /** With numbers for names: an operator may have named the tables. */
+    /** Numeric output, because an operator may have named the routing tables. */
     ROUTES("-N -4", "route show table all proto " + Wiring.ROUTES),
     RULES("-N -d -4", "rule show"),
     NEIGHBOURS("-4", "neigh show nud permanent"),
@@ -49,7 +49,7 @@ final class IpListings {
   private final Map<Query, JsonNode> listed = new EnumMap<>(Query.class);
 
   /**
-   * Lists all at once. If that fails, each query is asked alone, and says why.
+   * Runs all queries in one batch. If that fails, each runs alone later and reports its own error.
    *
    * @param withNeighbours false if they may be many
    */

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The iptables rules that let the mesh through those of the engine and of a firewall such as ufw.
- * What one table drops, no other one can accept, so the {@link FirewallLines} must stand in theirs.
+ * The iptables rules that let the mesh through those of the engine and of a firewall such as ufw. A
+ * drop in one table is final, so the {@link FirewallLines} must go into their table.
  */
 final class Iptables {
   private final String program;
@@ -44,7 +44,7 @@ final class Iptables {
     change(FirewallLines::remove);
   }
 
-  /** Returns what was found; empty on a host without iptables. */
+  /** Applies the commands. Returns the rules as last listed; empty on a host without iptables. */
   Optional<FirewallLines> change(Function<FirewallLines, List<String>> commands) {
     if (Programs.find(program).isEmpty()) {
       return Optional.empty();
@@ -53,7 +53,7 @@ final class Iptables {
     List<String> first = commands.apply(found);
     if (!first.isEmpty()) {
       commit(first);
-      // If a chain was changed meanwhile, that has failed, or has put a rule at the wrong number.
+      // A concurrent change of a chain may have made the commit fail or misplace a rule.
       found = list();
       List<String> second = commands.apply(found);
       if (!second.isEmpty()) {

@@ -29,7 +29,7 @@ final class Ipv6Proxies {
   private static final Pattern PID_FILE = Pattern.compile("ipv6-(TCP|UDP|SCTP)-([0-9]{1,5})\\.pid");
   private static final String OR_OFF = ", or run \"waggle settings ipv6=off\" on a manager";
 
-  /** Load balancers wait meanwhile. What is left is done at the next reconciliation. */
+  /** Limits how long load balancer updates wait. The rest follows at the next reconciliation. */
   private static final Duration LONGEST_PASS = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(10);
@@ -37,12 +37,9 @@ final class Ipv6Proxies {
   private final Path directory;
   private final Map<HostPort, ProcessHandle> running = new HashMap<>();
 
-  /** Tried again after the next inspection. */
+  /** The errors of proxies that failed to start. They are retried after the next inspection. */
   private final Map<HostPort, String> failed = new LinkedHashMap<>();
 
-  /**
-   * @param directory of this kernel's mesh
-   */
   Ipv6Proxies(Path directory) {
     this.directory = directory;
   }
@@ -60,9 +57,9 @@ final class Ipv6Proxies {
   }
 
   /**
-   * Ends those of all other ports.
+   * Stops the proxies of all other ports.
    *
-   * @param inspects whether to look which ones run, as after a restart of the node
+   * @param inspects whether to rediscover the running proxies, as after a restart of the node
    */
   void retain(List<HostPort> ports, boolean inspects) {
     if (inspects) {
@@ -83,10 +80,10 @@ final class Ipv6Proxies {
   }
 
   /**
-   * Starts those that are missing, if the host has IPv6.
+   * Starts the missing proxies, if the host has IPv6.
    *
-   * @param release told of a port before its proxy binds it
-   * @return whether it was told of any
+   * @param release called for each port before its proxy binds it
+   * @return whether {@code release} was called
    */
   boolean start(List<HostPort> wanted, Consumer<HostPort> release) {
     List<HostPort> missing =

@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What networks with IPv6 need of the host beside nftables: settings, {@link Ipv6Routes} and rules
- * of ip6tables. It runs no program on a host that has none. Confined to one thread.
+ * Configures the host for IPv6 networks: sysctls, {@link Ipv6Routes} and ip6tables rules, but not
+ * nftables. Runs no program on a host without such networks. Confined to one thread.
  */
 final class KernelIpv6 {
   private static final Logger LOG = System.getLogger(KernelIpv6.class.getName());
@@ -32,7 +32,7 @@ final class KernelIpv6 {
 
   private final Iptables firewall = new Iptables("ip6tables");
 
-  /** It exists while there is something to remove, also for the next JVM. */
+  /** A marker file that exists while there is something to remove. It survives a restart. */
   private final Path inUse;
 
   /** Empty while it is not known what the kernel holds. */
@@ -46,10 +46,10 @@ final class KernelIpv6 {
   }
 
   /**
-   * Call it before an engine creates a network with IPv6. That turns forwarding on, with which a
-   * host drops the routes of router advertisements unless its devices are told to keep them.
+   * Sets {@code accept_ra=2} on the host's devices. Call it before the engine creates an IPv6
+   * network: that enables forwarding, and the host would drop routes from router advertisements.
    *
-   * @param notes lists those devices: after a boot the engine has turned it on before the node runs
+   * @param notes a file that lists the devices, since forwarding may be on already after a reboot
    */
   static void keepAdvertisements(Path notes) {
     List<String> devices = HostFiles.read(notes).lines().toList();
@@ -67,11 +67,11 @@ final class KernelIpv6 {
   }
 
   /**
-   * Call it when the rules of nftables are in effect.
+   * Applies the plan's IPv6 configuration. Call it after the nftables rules are in effect.
    *
    * @param projects the bridges of the engine's own networks
    * @param repair whether to check that all is still there
-   * @return why not all of it is
+   * @return the error, if a step has failed
    */
   Optional<String> keep(MeshPlan plan, List<String> projects, boolean repair, IpListings ip) {
     if (plan.dualStacks().isEmpty()) {
@@ -103,7 +103,7 @@ final class KernelIpv6 {
     return !hasPortModules;
   }
 
-  /** What the operator has to do. */
+  /** Returns warnings that need an action of the operator. */
   List<String> troubles(MeshPlan plan) {
     List<String> troubles = new ArrayList<>();
     if (lacksPortModules(plan, false)) {
@@ -111,7 +111,7 @@ final class KernelIpv6 {
           "tasks do not see the addresses of this node's IPv6 clients: modprobe -a nft_dup_ipv6 nft_fib_ipv6");
     }
     if (routesForAll) {
-      // Not done unasked: an engine before 27 has no rules that let its own IPv6 networks through.
+      // Only a warning: an engine before 27 has no rules that let its own IPv6 networks through.
       troubles.add(
           "this host routes IPv6 for any machine: run ip6tables -P FORWARD DROP, or add your own rules to that chain");
     }
@@ -130,7 +130,7 @@ final class KernelIpv6 {
     }
   }
 
-  /** Returns the steps that are left to {@code ip}. */
+  /** Sets the sysctls and ip6tables rules. Returns the {@code ip} commands still to run. */
   private List<String> prepare(MeshPlan plan, List<String> projects, IpListings ip) {
     if (!Files.exists(SETTINGS)) {
       throw new NetworkFailure("this kernel has no IPv6: boot it without ipv6.disable=1");
@@ -140,7 +140,7 @@ final class KernelIpv6 {
     Optional<FirewallLines> found =
         firewall.change(
             lines -> {
-              // Not before ip6tables is seen to work: a removal would fail on it for ever.
+              // Mark only once ip6tables has worked, or every later removal would fail.
               HostFiles.replace(inUse, "");
               List<String> commands = new ArrayList<>(lines.keepIpv6(projects));
               if (!forwards && lines.hasEngine()) {
@@ -177,7 +177,7 @@ final class KernelIpv6 {
     return steps;
   }
 
-  /** A full disk must not stop the load balancers. */
+  /** Saves the device list. Ignores failures: a full disk must not stop the load balancers. */
   private static void note(Path notes, List<String> devices) {
     try {
       HostFiles.replace(notes, String.join("\n", devices));

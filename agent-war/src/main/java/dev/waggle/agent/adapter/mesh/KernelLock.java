@@ -15,18 +15,18 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Several nodes on one machine share its kernel. The one that holds this lock keeps the mesh for
- * all, and writes down which tasks it has made room for. When it ends another takes over.
+ * A file lock for nodes that share one kernel. Its holder maintains the mesh for all of them, and
+ * records which tasks the mesh is ready for. When the holder exits, another node takes over.
  */
 final class KernelLock {
   private static final Path RUN = Path.of("/run/waggle-networks");
 
-  /** For the files of this kernel's mesh; they end with it. */
+  /** Holds the mesh's files for this network namespace. A reboot clears it. */
   static final Path DIRECTORY = RUN.resolve(namespace());
 
   private Optional<FileChannel> held = Optional.empty();
 
-  /** Whether this node holds it now. */
+  /** Tries to acquire the lock. Returns whether this node holds it. */
   boolean take() {
     if (held.isPresent()) {
       return true;
@@ -54,7 +54,7 @@ final class KernelLock {
     }
   }
 
-  /** Whether no node holds it, not even this one. */
+  /** Whether no node holds the lock, not even this one. */
   boolean isFree() {
     if (held.isPresent() || !take()) {
       return false;

@@ -29,7 +29,7 @@ final class KernelRoutes {
   private Optional<HostRoutes> held = Optional.empty();
 
   /**
-   * Adds what the rules of a plan rely on. It takes nothing away that the rules before them need.
+   * Adds the routes that the plan's rules need. Removes nothing that the old rules still need.
    *
    * @param repair whether to check that what was added is still there
    */
@@ -44,11 +44,7 @@ final class KernelRoutes {
     held = Optional.of(found.and(wanted)).filter(all -> done);
   }
 
-  /**
-   * Brings about the rest, once the plan's rules are in effect.
-   *
-   * @return why not all of it is there
-   */
+  /** Applies the remaining changes once the plan's rules are in effect. Returns any error. */
   Optional<String> complete(MeshPlan plan, IpListings ip) {
     HostRoutes wanted = HostRoutes.of(plan);
     HostRoutes found = held.orElseGet(() -> find(wanted, ip));
@@ -72,9 +68,9 @@ final class KernelRoutes {
     require(rules(ip).remove(), ip);
   }
 
-  /** A bridge of an older version is about to lose the host's route. Its connections go on. */
+  /** Keeps connections alive on an older version's bridge that is about to lose its host route. */
   private static void adopt(NetworkRow network, String bridge) {
-    Programs.run(MeshRules.adoption(network.subnet())); // it fails if there is none
+    Programs.run(MeshRules.adoption(network.subnet())); // fails if there are no connections
     // An engine without its userland proxy needs the setting on all its bridges.
 
     HostFiles.set(

@@ -17,9 +17,9 @@ final class LeftoverPorts {
   private LeftoverPorts() {}
 
   /**
-   * What to tell the operator; empty if there are none.
+   * Returns a warning for the operator; empty if no ports are left over.
    *
-   * @param directory of this kernel's mesh
+   * @param directory the mesh's runtime directory
    * @param own the swarm of this node
    * @param abandoned whether the rules are there and no node keeps them; asked only if it matters
    */
@@ -36,7 +36,7 @@ final class LeftoverPorts {
                 ports.size() > MOST_NAMED ? " and others" : ""));
   }
 
-  /** Files alone prove nothing: a new network namespace may have the number of an old one. */
+  /** Asks the kernel, since a new network namespace may reuse an old one's number and files. */
   static boolean kernelHasRules() {
     return Programs.run("nft list chain ip waggle pre").isWell();
   }

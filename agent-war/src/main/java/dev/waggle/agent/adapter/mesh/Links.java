@@ -32,10 +32,10 @@ final class Links {
   private Optional<PlannedWiring> made = Optional.empty();
 
   /**
-   * A step that fails holds up none of the others.
+   * Applies the wiring. A failed step does not stop the others.
    *
-   * @param repair whether to check if what was made is still there
-   * @return why not all of it is there
+   * @param repair whether to verify the kernel's state instead of trusting the last call
+   * @return the error, if a step has failed
    */
   Optional<String> keep(PlannedWiring wanted, boolean repair, IpListings ip) {
     Optional<PlannedWiring> before = made;
@@ -80,7 +80,7 @@ final class Links {
     ip.change("bridge", steps); // it fails for a container that has just ended
   }
 
-  /** Of many entries only a sample is checked: a flush is found at once. */
+  /** Computes the steps without a full listing. Checking a sample is enough to detect a flush. */
   private static Optional<Rewiring> withoutListing(
       PlannedWiring before, PlannedWiring wanted, boolean repair, IpListings ip) {
     Wiring held = before.devices();
@@ -90,7 +90,7 @@ final class Links {
     if (!before.isLarge() || !has(before.sample())) {
       return Optional.empty();
     }
-    // The way back is set again: to find it would take both listings.
+    // The return route is always set again: checking it would need the ARP and FDB listings.
     return wanted.after(before, devices(ip));
   }
 
@@ -109,8 +109,8 @@ final class Links {
   }
 
   /**
-   * The node's own changes during a listing look like damage, so the entries that differed are set
-   * as they should be by now. To delete one that is gone fails, and does no harm.
+   * Repairs the entries that a background listing found wrong. The node's own changes during the
+   * listing also look wrong, so each entry gets its current value. Failed deletes are harmless.
    */
   private void checkOnTheSide(PlannedWiring wanted, IpListings ip) {
     listings
@@ -126,7 +126,7 @@ final class Links {
     return first.or(() -> second);
   }
 
-  /** Without entries, and without a way back. */
+  /** Reads only the devices, without ARP and FDB entries or the return route. */
   private static Wiring devices(IpListings ip) {
     Map<String, String> bridges = new HashMap<>();
     for (JsonNode link : ip.of(Query.BRIDGES)) {
@@ -187,7 +187,7 @@ final class Links {
   }
 
   /**
-   * @param macs is told those of all entries, also of those that lead to no machine
+   * @param macs receives the MAC of every entry, even one without a remote destination
    */
   private static Map<At, String> fdb(Consumer<String> macs) {
     Map<At, String> entries = new HashMap<>();

@@ -60,9 +60,9 @@ final class MeshKernel {
   }
 
   /**
-   * @param site whose networks all have their bridges
+   * @param site must contain only networks whose bridges exist
    * @param engineRestarts whether the engine may have flushed its chains since the last call
-   * @return what does not work though the rest does
+   * @return warnings about parts that have failed
    */
   List<String> keep(Site site, Audit audit, boolean repair, boolean engineRestarts) {
     Optional<MeshPlan> before = inEffect;
@@ -99,8 +99,8 @@ final class MeshKernel {
     if (inspects || newTask) {
       Links.hairpin(ip);
     }
-    // Rules before devices: none is open unguarded. A task has its neighbours long before it
-    // serves.
+    // Rules come before devices, so that no device is ever unfiltered. A task gets its neighbour
+    // entries long before it serves.
     boolean rewritten =
         rules.keep(
             MeshRules.of(
@@ -153,12 +153,12 @@ final class MeshKernel {
     return planned.stream().map(NetworkRow::id).map(Devices::bridge).allMatch(devices::contains);
   }
 
-  /** That of the last {@link #keep}, which must not have failed. */
+  /** Returns the plan of the last {@link #keep}, which must have succeeded. */
   MeshPlan plan() {
     return inEffect.orElseThrow();
   }
 
-  /** Takes away all but the bridges. */
+  /** Removes the whole mesh except the bridges. */
   void remove() {
     inEffect = Optional.empty();
     proxies.retain(List.of(), true);
@@ -177,20 +177,20 @@ final class MeshKernel {
     ports.release();
   }
 
-  /** A port gets its proxy only after it was bound in both families: no program loses one. */
+  /** Starts a proxy only once the port was bound in both families, so no program is displaced. */
   private HeldPorts.Taken holdPorts(ClusterId swarm, MeshPlan asked, boolean inspects) {
     Set<MeshPlan.HostPort> wanted =
         asked.published().stream().map(MeshPlan.Published::port).collect(Collectors.toSet());
     proxies.retain(asked.ipv6Ports(), inspects);
     HeldPorts.Taken taken = ports.keep(swarm, wanted, proxies.ports());
     List<MeshPlan.HostPort> own = asked.without(taken.yielded()).ipv6Ports();
-    proxies.retain(own, false); // one that an earlier swarm has left would lead to that program
+    proxies.retain(own, false); // a leftover proxy on a yielded port would expose its program
     boolean released = proxies.start(own, ports::release);
     return released ? ports.keep(swarm, wanted, proxies.ports()) : taken;
   }
 
   private void inspectHost(IpListings ip) {
-    // A refusal may be a passing failure of nft, so ask again: at the 2nd, 4th, 8th … inspection.
+    // The check may fail temporarily, so repeat it at the 2nd, 4th, 8th … inspection.
     inspections++;
     if (!hasTimeouts && Long.bitCount(inspections) == 1) {
       hasTimeouts = HostNeeds.kernelHasTimeouts();
@@ -199,7 +199,7 @@ final class MeshKernel {
     host = HostSurvey.scan(ip);
   }
 
-  /** IPv4 works whatever becomes of it. */
+  /** Returns an IPv6 failure instead of throwing it, so that IPv4 keeps working. */
   private Optional<String> keepIpv6(
       MeshPlan plan, List<String> projects, boolean repair, IpListings ip) {
     try {
@@ -229,7 +229,7 @@ final class MeshKernel {
         .collect(Collectors.toSet());
   }
 
-  /** A part whose failure is told, and holds up no other. */
+  /** Runs one part, and records its failure in {@code troubles} instead of throwing. */
   private static void despite(List<String> troubles, Runnable part) {
     try {
       part.run();

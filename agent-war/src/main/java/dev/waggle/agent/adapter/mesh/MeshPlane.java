@@ -77,7 +77,7 @@ public final class MeshPlane implements DataPlane {
     Set<String> kept = lock.kept();
     if (!kept.contains(site.swarm().value())) {
       kept = Set.of(site.swarm().value());
-      lock.tell(kept.stream()); // so that what is half made is found
+      lock.tell(kept.stream()); // so that a half-built mesh is cleaned up later
     }
     if (site.table().networks().stream().anyMatch(network -> network.ipv6().isPresent())) {
       KernelIpv6.keepAdvertisements(advertised);
@@ -88,7 +88,7 @@ public final class MeshPlane implements DataPlane {
     Set<NetworkId> absent = new HashSet<>();
     for (NetworkRow network : site.table().networks()) {
       NetworkId id = network.id();
-      // A bridge that is in use stays so whatever the engine says; a new one may be half made.
+      // A bridge in use stays in use even if the engine fails. A new one may be incomplete.
       boolean whole = kept.contains(id.value()) || delivery.asked().contains(id);
       if (!whole || !devices.contains(Devices.bridge(id))) {
         absent.add(id);
@@ -104,10 +104,10 @@ public final class MeshPlane implements DataPlane {
     }
     List<MemberRow> own = Machine.members(site);
     List<MemberRow> told = site.with(site.table().withMembers(own)).guests();
-    // The engine knows this node's guests before the leader does, and without one.
+    // The engine knows the local standalone containers earlier than the leader, and without one.
     List<MemberRow> guests = delivery.asked().isEmpty() ? told : delivery.guests();
     NetworkTable table = TableCorrections.without(site.table(), absent);
-    // This machine's leases are no containers: only other machines act on them.
+    // This machine's leases are not containers: only other machines act on them.
     List<String> leases = own.stream().filter(MemberRow::isLease).map(MemberRow::id).toList();
     table = table.changed(NetworkTable.EMPTY, leases);
     if (!guests.equals(told)) {
@@ -187,7 +187,7 @@ public final class MeshPlane implements DataPlane {
     }
   }
 
-  /** A machine that is alone needs none. */
+  /** Returns the networks that lack a VXLAN device. A single machine needs none. */
   private static Stream<NetworkId> withoutVxlan(MeshPlan plan) {
     Set<String> devices = HostSurvey.devices(Devices.VXLANS);
     return plan.machines().others().isEmpty()

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The DNS of one machine's containers, in the steps that the mesh's order needs. */
+/** Manages DNS for one machine's containers, in steps before and after the mesh's rules change. */
 final class NameService {
   private static final List<String> RELAYS = List.of(HostDns.FIRST_RELAY, HostDns.SECOND_RELAY);
 
@@ -38,7 +38,7 @@ final class NameService {
   private boolean owes;
   private final StartingGuests starting = new StartingGuests();
 
-  /** Of the last {@link #start}. */
+  /** The views computed by the last {@link #start}. */
   private Optional<Views> planned = Optional.empty();
 
   private Map<NameView, Integer> ports = Map.of();
@@ -97,9 +97,9 @@ final class NameService {
   }
 
   /**
-   * Call it when the rules and the neighbours are in effect: a name must lead somewhere.
+   * Publishes the names. Call it once rules and neighbours make their addresses reachable.
    *
-   * @return what does not work
+   * @return warnings about parts that have failed
    */
   List<String> publish(boolean repair) {
     owes = resolvers.tell(program.orElseThrow(), catalog, repair);
@@ -113,7 +113,7 @@ final class NameService {
     return starting;
   }
 
-  /** After the detours, which take over. */
+  /** Call it after the detours are installed, because they replace the first-lookup rules. */
   private void catchFirstLookups(Views views) {
     Set<Long> detoured = detours.inEffect().stream().map(Detour::pid).collect(Collectors.toSet());
     views.starting(starting.expected()).keySet().stream()
@@ -127,7 +127,7 @@ final class NameService {
     return owes;
   }
 
-  /** The next names are built from the whole table. */
+  /** Drops the cached catalog, so that the next names are built from the whole table. */
   void forget() {
     catalog = Catalog.EMPTY;
   }

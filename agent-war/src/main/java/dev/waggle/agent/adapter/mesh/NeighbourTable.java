@@ -15,7 +15,7 @@ import java.util.Map;
 final class NeighbourTable {
   private static final Logger LOG = System.getLogger(NeighbourTable.class.getName());
 
-  /** Only the host's own network namespace has the limits in it. */
+  /** The limits exist only in the host's initial network namespace. */
   static final Path SETTINGS = Path.of("/proc/sys/net/ipv4/neigh/default");
 
   /** Docker's values. The hard limit comes first, so that none is ever above the next. */
@@ -27,9 +27,7 @@ final class NeighbourTable {
 
   private NeighbourTable() {}
 
-  /**
-   * Raises the limits that are lower. One that is absent or read-only is not this node's to set.
-   */
+  /** Raises each limit that is too low. Skips limits that are absent or read-only. */
   static void raise(Path settings) {
     for (Map.Entry<String, Long> limit : LIMITS) {
       Path file = settings.resolve(limit.getKey());

@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * One of the mesh's tables as nft lists it.
  *
- * @param packets by the names of its counters
+ * @param packets packet counts by counter name
  */
 record NftListing(Found found, Map<String, Long> packets) {
   static final NftListing NOTHING = new NftListing(Found.NOTHING, Map.of());
@@ -24,13 +24,13 @@ record NftListing(Found found, Map<String, Long> packets) {
         : byFamily(listed).getOrDefault(family, NOTHING);
   }
 
-  /** Those in the output of {@code nft -j list}. */
+  /** Parses the mesh's tables from the output of {@code nft -j list}. */
   static Map<String, NftListing> byFamily(Programs.Ended listed) {
     Map<String, NftListing> tables = new HashMap<>();
     listed.parse(
         json -> {
           while (json.nextToken() != null && json.currentToken() != JsonToken.START_ARRAY) {
-            // up to the items
+            // skip to the array of items
           }
           while (json.nextToken() == JsonToken.START_OBJECT) {
             item(json.nextFieldName(), json, tables);

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 final class Nftables {
   private static final Logger LOG = System.getLogger(Nftables.class.getName());
 
-  /** Up to so many chains, and elements, a listing is quick enough for each reconciliation. */
+  /** Up to these sizes, a table is quick enough to list at each reconciliation. */
   private static final int FEW_CHAINS = 300;
 
   private static final int FEW_ELEMENTS = 2_000;
 
-  /** In characters. A longer listing of all tables costs more than one program for each of ours. */
+  /** In characters. Above this size, listing our tables one by one is cheaper than listing all. */
   private static final int SHORT_RULESET = 200_000;
 
   private final Path script;
@@ -33,11 +33,11 @@ final class Nftables {
   private final Map<String, RuleTable> written = new HashMap<>();
   private boolean listsRuleset = true;
 
-  /** A listing on the side, and whether it shows a table that was changed after it was written. */
+  /** The result of a background listing: counters, and whether the table was tampered with. */
   private record Checked(Map<String, Long> packets, boolean damaged) {}
 
   /**
-   * @param intake is told the counters at each check
+   * @param intake receives the counters at each check
    */
   Nftables(Path directory, TunnelIntake intake) {
     this.intake = intake;
@@ -97,13 +97,13 @@ final class Nftables {
     HostFiles.delete(script);
   }
 
-  /** From a file: of a pipe, nft would commit the half that came before this process was killed. */
+  /** Uses a file: from a pipe, nft would commit a partial script if this process were killed. */
   private Programs.Ended load(String text) {
     HostFiles.replace(script, text);
     return Programs.run("nft -f " + script);
   }
 
-  /** What the kernel has in place of this table; empty if it has just that. */
+  /** Returns the kernel's version of the table if it differs from this one. */
   private Optional<Found> damage(RuleTable table, Optional<Map<String, NftListing>> ruleset) {
     Found intact = table.intact();
     if (isLarge(intact) && !written.isEmpty() && seemsIntact(table, intact)) {
@@ -123,7 +123,7 @@ final class Nftables {
         || table.elements().values().stream().mapToInt(count -> count).sum() > FEW_ELEMENTS;
   }
 
-  /** A flush or a restored ruleset is found at once, a smaller change by a listing on the side. */
+  /** Detects a flush or restore at once, and smaller changes by a background listing. */
   private boolean seemsIntact(RuleTable table, Found intact) {
     Optional<Checked> earlier =
         listings
@@ -142,7 +142,7 @@ final class Nftables {
         && earlier.filter(Checked::damaged).isEmpty();
   }
 
-  /** All tables by one program, unless other programs' rules make that slow or make it fail. */
+  /** Lists all tables in one call. Empty if other programs' rules make that slow or fail. */
   private Optional<Map<String, NftListing>> ruleset() {
     if (!listsRuleset
         || written.isEmpty()

@@ -20,17 +20,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Gives each container on a small overlay its {@link WideLink}, once it runs. Confined to one
- * thread.
- */
+/** Sets up a {@link WideLink} for each container on a low-MTU overlay. Confined to one thread. */
 final class PublicPaths {
   private static final Logger LOG = System.getLogger(PublicPaths.class.getName());
 
-  /** Load balancers wait meanwhile. What is left is done at the next pass. */
+  /** Limits how long load balancer updates wait. The rest follows at the next pass. */
   private static final Duration LONGEST_PASS = Duration.ofSeconds(1);
 
-  /** Empty for one that stays small. */
+  /** The links already handled. The value is empty if the link keeps its low MTU. */
   private final Map<Veth, Optional<WideLink>> settled = new HashMap<>();
 
   /** Empty while it is not known what the kernel holds. */
@@ -106,7 +103,7 @@ final class PublicPaths {
             Optional.of(new WideLink(network, device.path("ifname").asText(), address, veth.mtu()))
                 .filter(one -> one.isAllowedIn(plan));
         if (link.isPresent()) {
-          // This end first: it would drop what the other one sends.
+          // The host's end first, or it would drop the container's larger packets.
           Programs.run("ip link set dev " + veth.name() + " mtu " + veth.mtu()).orThrow();
           Programs.run(ipInside + " -batch -", String.join("\n", link.get().steps()) + "\n")
               .orThrow();
@@ -116,7 +113,7 @@ final class PublicPaths {
     }
   }
 
-  /** A step fails for a bridge that has gone, with its routes. */
+  /** Ignores failed steps: a bridge may have been removed, together with its routes. */
   private void route(boolean repair, IpListings ip) {
     Set<String> wanted =
         settled.values().stream()

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** One {@code dnsmasq} that runs, and what it has been told. Confined to one thread. */
+/** One running {@code dnsmasq} and the content that it has loaded. Confined to one thread. */
 final class Resolver {
-  /** For so long after it was told, a shared resolver that is busy is taken to be loading. */
+  /** For this long after an update, a busy shared resolver is assumed to be loading it. */
   private static final Duration LOADING = Duration.ofSeconds(10);
 
   private final ResolverFiles files;
@@ -23,7 +23,7 @@ final class Resolver {
   private final int port;
   private final Path pidFile;
 
-  /** Empty while it is not known: whoever wrote the files may have ended before the signal. */
+  /** The loaded content. Empty if unknown: the last agent may have died before its SIGHUP. */
   private Optional<Content> told = Optional.empty();
 
   private Optional<Overrides> overrides = Optional.empty();
@@ -32,9 +32,9 @@ final class Resolver {
   record Role(NameView view, boolean shared) {}
 
   /**
-   * All that a resolver's files follow from.
+   * The input from which a resolver's files are generated.
    *
-   * @param behind the zone of the shared resolver that it asks, at that port
+   * @param behind the zone of the shared resolver to which it forwards, at {@code port}
    */
   record Content(Role role, Zone zone, Optional<Zone> behind, int port) {}
 
@@ -57,16 +57,14 @@ final class Resolver {
     return !told.equals(Optional.of(content)) && process.isAlive();
   }
 
-  /**
-   * News would queue up behind what it loads, and it answers nothing until it has read them all.
-   */
+  /** Updates must wait meanwhile: they would queue up, and dnsmasq answers nothing until done. */
   boolean isLoading() {
     return told.filter(content -> content.role().shared()).isPresent()
         && System.nanoTime() - toldNanos < LOADING.toNanos()
         && Dnsmasq.isBusy(process);
   }
 
-  /** Returns whether it must be signalled. Until {@link #has} it is not known what it holds. */
+  /** Writes the files and returns whether a SIGHUP is needed. Call {@link #has} afterwards. */
   boolean write(Dnsmasq program, Content content) {
     Optional<Content> before = told;
     told = Optional.empty();
@@ -86,7 +84,7 @@ final class Resolver {
     toldNanos = System.nanoTime();
   }
 
-  /** The files with which a resolver starts. */
+  /** Writes the files with which a resolver starts. */
   static void writeFirst(Dnsmasq program, Content content, ResolverFiles to) {
     writeAll(
         program,
@@ -96,7 +94,7 @@ final class Resolver {
   }
 
   void end() {
-    // An open socket would stay with this port, and find nobody or the next resolver there.
+    // Conntrack would keep sending open sockets to this port, which is closed or reused.
     Programs.run("conntrack -D -p udp --orig-port-dst 53 --reply-port-src " + port);
     Dnsmasq.end(process);
     files.delete();

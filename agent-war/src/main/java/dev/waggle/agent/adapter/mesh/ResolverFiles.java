@@ -21,12 +21,12 @@ import java.util.stream.Stream;
  * {@code nogroup}. Changes throw {@link NetworkFailure}.
  */
 final class ResolverFiles {
-  /** To read so many lines one by one takes dnsmasq as long as to load all, however many. */
+  /** Above this many changed lines, a full reload is faster than an incremental one. */
   private static final int FEW_LINES = 600;
 
   /**
-   * With each part that it reads again dnsmasq leaks the entries for the endings of its names, and
-   * gets slower. Only a whole load frees them, so one follows after so many lines.
+   * Forces a full reload after this many lines. Each incremental read makes dnsmasq leak entries
+   * for name suffixes and slow down, and only a full reload frees them.
    */
   private static final int LINES_BETWEEN_LOADS = 30_000;
 
@@ -55,16 +55,16 @@ final class ResolverFiles {
         : List.of("--addn-hosts=" + hosts, "--servers-file=" + servers);
   }
 
-  /** Whether that changed anything; the resolver must then be told. */
+  /** Returns whether a file has changed, so that the resolver needs a SIGHUP. */
   boolean write(String ofHosts, String ofServers, int owner) {
     boolean changed = replace(hosts, ofHosts, owner);
     return replace(servers, ofServers, owner) || changed;
   }
 
   /**
-   * Writes these parts. If they are short the resolver notices each by itself, and reads only it.
+   * Writes these parts of the hosts list. If they are short, dnsmasq rereads them by inotify.
    *
-   * @return whether the resolver must be told
+   * @return whether the resolver needs a SIGHUP
    */
   boolean writeParts(Map<Integer, String> texts, int owner) {
     long lines = texts.values().stream().mapToLong(text -> 1 + text.lines().count()).sum();
@@ -78,8 +78,8 @@ final class ResolverFiles {
   }
 
   /**
-   * The parts that gain a line, with their old lines too. The resolver answers between two parts,
-   * and would not know a name that moves from the first to the second.
+   * Returns each part that gains a line, merged with its old lines. These are written first, or a
+   * name that moves from one part to another would be unknown for a moment.
    */
   private Map<Integer, String> additions(Map<Integer, String> texts) {
     Map<Integer, String> grown = new TreeMap<>();
@@ -95,7 +95,7 @@ final class ResolverFiles {
     return grown;
   }
 
-  /** Writes these parts and empties all others. The resolver must then be told. */
+  /** Writes these parts and empties all others. The resolver then needs a SIGHUP. */
   void writeAllParts(Map<Integer, String> texts, int owner) {
     writeParts(texts, owner, false);
     Set<Path> wanted = texts.keySet().stream().map(this::part).collect(Collectors.toSet());
@@ -148,7 +148,7 @@ final class ResolverFiles {
     }
   }
 
-  /** Replaces a file at once; whether it had another content. */
+  /** Atomically replaces a file. Returns whether the content has changed. */
   static boolean replace(Path file, String text, int owner) {
     if (Files.exists(file) && HostFiles.read(file).equals(text)) {
       return false;

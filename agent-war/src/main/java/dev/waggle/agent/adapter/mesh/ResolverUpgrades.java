@@ -28,7 +28,7 @@ final class ResolverUpgrades {
   private boolean broken;
 
   /**
-   * @param running by the names of their files; gets those that are started
+   * @param running the resolvers by file name; this class adds those that it starts
    */
   ResolverUpgrades(Map<String, Resolver> running) {
     this.running = running;
@@ -47,7 +47,7 @@ final class ResolverUpgrades {
   /**
    * The resolver to use. An outdated one serves until its successor runs.
    *
-   * @param kind tells the role and the options
+   * @param kind identifies the role and the options
    * @param start starts a resolver whose files have that name
    */
   Resolver resolver(String kind, Function<String, Resolver> start) {
@@ -78,7 +78,7 @@ final class ResolverUpgrades {
     }
   }
 
-  /** Since the last check. They still finish their queries. */
+  /** Returns the resolvers replaced since the last check. They still finish their queries. */
   Set<Resolver> replaced() {
     return replaced;
   }

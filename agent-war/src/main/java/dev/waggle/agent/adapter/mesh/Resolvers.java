@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * outlive the JVM, so names are answered while a node restarts, and are found again by their files.
  */
 final class Resolvers {
-  /** Above the ports that the kernel hands out. */
+  /** Above the kernel's ephemeral port range. */
   private static final int FIRST_PORT = 61053;
 
   private static final Pattern PID_FILE = Pattern.compile("(names-[0-9a-f-]{36})-([0-9]+)\\.pid");
@@ -44,10 +44,10 @@ final class Resolvers {
 
   private final Path directory;
 
-  /** By the name of their files. */
+  /** All running resolvers, by file name. */
   private final Map<String, Resolver> running = new HashMap<>();
 
-  /** Those that are in use, the shared ones first. */
+  /** The resolvers in use, shared ones first. */
   private final Map<Role, Resolver> used = new LinkedHashMap<>();
 
   private final ResolverUpgrades upgrades = new ResolverUpgrades(running);
@@ -62,8 +62,7 @@ final class Resolvers {
   }
 
   /**
-   * Starts those that are missing. One that cannot start is left out, and told in {@link
-   * #troubles}.
+   * Starts the missing resolvers. A failure skips that view and is added to {@link #troubles}.
    *
    * @param repair whether to check which ones run
    * @return the port of each view
@@ -96,7 +95,7 @@ final class Resolvers {
     return found;
   }
 
-  /** Of all that run, in use or not. */
+  /** Returns the ports of all running resolvers, in use or not. */
   Set<Integer> ports() {
     return running.values().stream().map(resolver -> resolver.port()).collect(Collectors.toSet());
   }
@@ -106,13 +105,13 @@ final class Resolvers {
   }
 
   /**
-   * Gives the resolvers their names.
+   * Updates the resolvers' names.
    *
-   * @param repair whether to end the unused ones; those that were just in use finish their queries
-   * @return whether one was still loading, and must be told again soon
+   * @param repair whether to stop unused resolvers; those just in use may finish their queries
+   * @return whether a resolver was still loading, so that the call must be repeated soon
    */
   boolean tell(Dnsmasq program, Catalog catalog, boolean repair) {
-    // The views first: they keep their stacks' names from the rivals that a shared one learns.
+    // Views first: their stack's names must shadow equal names that a shared resolver learns.
     boolean postponed = tellEach(program, catalog, role -> !role.shared());
     postponed |= tellEach(program, catalog, Role::shared);
     if (repair) {
@@ -211,7 +210,7 @@ final class Resolvers {
         behind.map(resolver -> resolver.port()).orElse(0));
   }
 
-  /** The port of one that runs is taken even if it listens at another address. */
+  /** A running resolver's port counts as taken even if it listens on another address. */
   private int freePort() {
     Set<Integer> taken = ports();
     for (int port = FIRST_PORT; port <= 0xffff; port++) {

@@ -8,14 +8,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Listings of a large table, on a thread of their own: one takes seconds, for which no change of a
- * load balancer may wait. Confined to one thread.
+ * Lists a large kernel table in the background, because that takes seconds and load balancer
+ * updates must not wait. Confined to one thread.
  */
 final class SlowListings<T> {
   private static final Duration PAUSE = Duration.ofMinutes(1);
   private static final Duration LONGEST_PAUSE = Duration.ofMinutes(10);
 
-  /** The pause is so many times longer than the listing, within those limits. */
+  /** The pause is this multiple of the listing's duration, within the limits above. */
   private static final int REST = 50;
 
   private final LongSupplier nanos;
@@ -28,7 +28,7 @@ final class SlowListings<T> {
     dueNanos = nanos.getAsLong();
   }
 
-  /** The listing that has ended since the last call. Begins this one if the next is due. */
+  /** Returns a listing that has finished since the last call, or starts a new one if due. */
   Optional<T> poll(Supplier<T> list) {
     Optional<CompletableFuture<T>> ended = running.filter(CompletableFuture::isDone);
     if (ended.isPresent()) {

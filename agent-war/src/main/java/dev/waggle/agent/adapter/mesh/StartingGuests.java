@@ -17,28 +17,26 @@ import java.util.concurrent.ConcurrentHashMap;
 final class StartingGuests {
   private static final Logger LOG = System.getLogger(StartingGuests.class.getName());
 
-  /** Of a restart nobody tells the end, and it may fail. */
+  /** An expected start expires, because the end of a restart is not reported and it may fail. */
   private static final Duration LONGEST = Duration.ofMinutes(1);
 
-  /**
-   * That table comes last, so the route hides no other. {@link KernelRoutes} sweeps protocol 187.
-   */
+  /** Table "default" is last, so the route hides none. {@link KernelRoutes} owns protocol 187. */
   private static final String ROUTE = " dev lo table default proto 188";
 
   private final Map<String, Start> starts = new ConcurrentHashMap<>();
 
-  /** Empty while it is not known: the JVM before may have left some. */
+  /** Empty while unknown: the previous agent process may have left rules. */
   private Optional<FirstLookups> inEffect = Optional.empty();
 
   private record Start(long pidBefore, long untilNanos) {}
 
-  /** On any thread. */
+  /** Records that the container is about to start. Thread-safe. */
   void expect(String container, long pidBefore) {
     forgetOverdue();
     starts.put(container, new Start(pidBefore, System.nanoTime() + LONGEST.toNanos()));
   }
 
-  /** On any thread. */
+  /** Thread-safe. */
   void forget(String container) {
     starts.remove(container);
   }
@@ -48,7 +46,7 @@ final class StartingGuests {
     return Set.copyOf(starts.keySet());
   }
 
-  /** The container has a detour for that process: if it is a new one, a restart is over. */
+  /** Records that the process has its detour. A new pid means that the restart is complete. */
   void detoured(String container, long pid) {
     starts.computeIfPresent(
         container,
@@ -56,9 +54,9 @@ final class StartingGuests {
   }
 
   /**
-   * A failure costs a first lookup at most, so it holds up nothing.
+   * Applies the rules. A failure is only logged, because it costs a first lookup at most.
    *
-   * @param nameservers to which the engine forwards
+   * @param nameservers the servers to which the engine forwards
    */
   void keep(FirstLookups wanted, List<String> nameservers) {
     if (inEffect.equals(Optional.of(wanted))) {

@@ -46,7 +46,7 @@ final class WireGuard {
     this.keyFile = keyFile;
   }
 
-  /** Makes the pair if there is none; empty on a host without WireGuard. */
+  /** Returns the public key, creating the key pair if needed; empty without WireGuard. */
   Optional<String> publicKey() {
     if (!Files.exists(keyFile)) {
       publicKey = Optional.empty();
@@ -61,9 +61,9 @@ final class WireGuard {
   }
 
   /**
-   * Makes the tunnel what the plan needs.
+   * Creates, updates or removes the tunnel to match the plan.
    *
-   * @throws NetworkFailure if one is needed and not there
+   * @throws NetworkFailure if a tunnel is needed and cannot be set up
    */
   void keep(MeshPlan plan, boolean repair) {
     OptionalInt mtu =
@@ -95,7 +95,6 @@ final class WireGuard {
     }
   }
 
-  /** Empty if there is none. */
   Optional<String> device() {
     return made.map(Setup::device)
         .or(() -> HostSurvey.devices(Devices.TUNNELS).stream().findFirst());
@@ -134,7 +133,7 @@ final class WireGuard {
     List<String> change = new ArrayList<>();
     String port = String.valueOf(PeerChecks.TUNNEL_PORT);
     if (!publicKey.equals(Optional.of(dump.get(0)[1])) || !port.equals(dump.get(0)[2])) {
-      // Not by the file's name: AppArmor keeps wg out of other directories than its own.
+      // Pass the key on stdin: AppArmor confines wg to its own directory.
       change.addAll(List.of("private-key", "/dev/stdin", "listen-port", port));
     }
     Map<String, Peer> found = new HashMap<>();

@@ -9,10 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** How the agent is, told by its loop and shown by the readiness check. Shared between threads. */
+/** The agent's health, set by its loop and read by the readiness check. Thread-safe. */
 @ApplicationScoped
 public class AgentCondition {
-  /** The loop tells it several times a second. */
+  /** The loop counts as hung after this long. Normally it reports every second or faster. */
   private static final long HUNG_SECONDS = 30;
 
   private final LongSupplier nanoTime;
@@ -28,7 +28,7 @@ public class AgentCondition {
     this.nanoTime = nanoTime;
   }
 
-  /** A loop that hangs in an fsync reports nothing, so its silence counts. */
+  /** Reports not ready if the loop has stopped updating, as when it hangs in an fsync. */
   public Condition current() {
     Condition told = current;
     long silence = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - toldAt);
@@ -40,12 +40,12 @@ public class AgentCondition {
         Optional.of(why), told.member(), told.session(), told.tasks(), told.troubles());
   }
 
-  /** Watches a thread that nothing starts again. */
+  /** Registers an essential thread that is never restarted. */
   public void needs(String part, BooleanSupplier isAlive) {
     parts.put(part, isAlive);
   }
 
-  /** Says which of those has died; empty while all run. */
+  /** Returns an error if a registered thread has died. */
   public Optional<String> deadPart() {
     return parts.entrySet().stream()
         .filter(part -> !part.getValue().getAsBoolean())
@@ -58,7 +58,7 @@ public class AgentCondition {
     current = condition;
   }
 
-  /** Nobody looks after the tasks until it is set again. */
+  /** Marks the agent as down until the next {@link #set}. */
   public void failed(String why) {
     current = Condition.down(why);
   }

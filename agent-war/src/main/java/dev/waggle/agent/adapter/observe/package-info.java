@@ -1,4 +1,4 @@
-/** What the agent shows of itself to the outside, and what it refuses to. */
+/** The agent's health check, and the filter that refuses all HTTP requests to it. */
 @NullMarked
 package dev.waggle.agent.adapter.observe;
 

@@ -8,14 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** The changes with fsync that {@link WholeFile} does not make. */
+/** File operations with fsync that {@link WholeFile} does not offer. */
 final class DurableFiles {
   private DurableFiles() {}
 
-  /**
-   * Writes over a file of the same size, in its place: that needs no room on the disk. A crash may
-   * leave it half written.
-   */
+  /** Overwrites a file of the same size in place. Works on a full disk, but is not atomic. */
   static void overwrite(Path file, byte[] content) throws IOException {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
       ByteBuffer bytes = ByteBuffer.wrap(content);

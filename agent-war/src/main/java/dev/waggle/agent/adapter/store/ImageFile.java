@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * {@code <data>/agent/images.json}: the images that this node has pulled. Nothing here fails,
- * because an image without a note only stays. Confined to one thread.
+ * {@code <data>/agent/images.json}: the images that this node has pulled. Errors are only logged:
+ * an unrecorded image is just never cleaned up. Confined to one thread.
  */
 public final class ImageFile {
   private static final Logger LOG = System.getLogger(ImageFile.class.getName());

@@ -36,16 +36,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * {@code <data>/agent/}: the tasks of this node, the highest fence, the managers, the runtime. What
- * is kept is on disk when its method returns. A file that cannot be read, or whose checksum is not
- * that of its content, is set aside with one line in the log: the managers know all that is in it.
- * Reading never fails. Confined to one thread.
+ * {@code <data>/agent/}: the tasks of this node, the highest fence, the managers, the runtime.
+ * Writes are durable when the method returns. A file that is unreadable or fails its checksum is
+ * renamed and logged, because the managers can resend its content. Reading never fails. Confined to
+ * one thread.
  */
 public final class LocalTaskStore {
-  /** Number of the files' form; the first one had no checksums. */
+  /** The file format version. Version 1 had no checksums. */
   static final int FORMAT = 2;
 
-  /** More than a fence ever needs: its files are written over where they are. */
+  /** Fence files are padded to this size, so that they can be overwritten in place. */
   private static final int FENCE_BYTES = 256;
 
   private static final Logger LOG = System.getLogger(LocalTaskStore.class.getName());
@@ -59,14 +59,14 @@ public final class LocalTaskStore {
   private final Path tasks;
   private final AgentDirectory fences;
 
-  /** A task as its file has it. */
+  /** The content of a task's file. */
   record KeptTask(int format, LocalTask task) {}
 
-  /** The runtime as its file has it. */
+  /** The content of {@code runtime.json}. */
   record KeptRuntime(int format, String runtime) {}
 
   /**
-   * Makes the directory if it is not there. Where that is not possible, nothing can be kept.
+   * Creates the directory if needed. A failure is logged, and later writes then fail.
    *
    * @param data the node's data directory
    */
@@ -113,7 +113,7 @@ public final class LocalTaskStore {
     return named;
   }
 
-  /** Without credentials: a process that begins anew is told them again before it needs them. */
+  /** Saves tasks without registry credentials, which the managers resend after a restart. */
   public void put(Collection<LocalTask> changed) {
     Map<String, byte[]> files = new TreeMap<>();
     for (LocalTask task : changed) {
@@ -128,7 +128,7 @@ public final class LocalTaskStore {
     delete(tasks.resolve(task + SUFFIX));
   }
 
-  /** The highest fence; after a check of both files they say the same again. */
+  /** Returns the highest fence, and repairs its two copies if they differ. */
   public Optional<Fence> fence() {
     Optional<Fence> highest = fences.fence();
     boolean whole =
@@ -147,7 +147,7 @@ public final class LocalTaskStore {
     return highest;
   }
 
-  /** Keeps the highest fence, or forgets it. It is kept on a full disk, too. */
+  /** Saves the highest fence, or deletes it if empty. Updates work on a full disk, too. */
   public void putFence(Optional<Fence> fence) {
     for (String name : List.of(AgentDirectory.FENCE, AgentDirectory.FENCE_COPY)) {
       Path file = directory.resolve(name);
@@ -159,7 +159,7 @@ public final class LocalTaskStore {
     }
   }
 
-  /** One after the other: whenever the machine dies, one of both is whole. */
+  /** The two copies are written one after the other, so a crash leaves at least one intact. */
   private void putFence(Path file, Fence fence) {
     byte[] json = SummedJson.toBytes(new KeptFence(FORMAT, fence));
     byte[] padded = Arrays.copyOf(json, FENCE_BYTES);
@@ -175,7 +175,7 @@ public final class LocalTaskStore {
     }
   }
 
-  /** The managers last heard of; none after leaving. */
+  /** Returns the last known managers; none after the node has left the swarm. */
   public List<ManagerAddress> managers() {
     return read(directory.resolve(MANAGERS), KeptManagers.class)
         .map(KeptManagers::managers)
@@ -187,7 +187,7 @@ public final class LocalTaskStore {
     return RestoreFiles.refused(data, self).of(epoch).isPresent();
   }
 
-  /** The restored manager that has called this node, until the node follows it; any thread. */
+  /** The restored manager that contacted this node, until the node follows it; any thread. */
   public Optional<ManagerAddress> restoredManager(NodeId self, Optional<Fence> held) {
     return RestoreFiles.called(data, self, held).map(RestoredManager::manager);
   }
@@ -235,7 +235,7 @@ public final class LocalTaskStore {
     delete(directory.resolve(AgentDirectory.PROBE));
   }
 
-  /** The runtime that the tasks of this node were begun with; empty on a new node. */
+  /** Returns the runtime with which this node's tasks were started; empty on a new node. */
   public Optional<String> runtime() {
     return read(directory.resolve(RUNTIME), KeptRuntime.class).map(KeptRuntime::runtime);
   }
@@ -267,7 +267,7 @@ public final class LocalTaskStore {
     }
   }
 
-  /** Without the name of a file: the same fault gives the same text for each task. */
+  /** Omits the file name, so that the same fault gives the same text for every task. */
   private static String reason(IOException e) {
     String said = e instanceof FileSystemException named ? named.getReason() : e.getMessage();
     return said == null ? e.getClass().getSimpleName() : said;

@@ -39,7 +39,7 @@ public final class NetworkFile {
   private static final String NAME = AgentDirectory.NETWORKS;
   private static final String KEY_OWNER = "tunnel.owner";
 
-  /** A table of so many rows is written whole. A file with more changes gets a successor. */
+  /** Tables up to this size are written whole. Beyond it, a change file gets a successor. */
   private static final int FEW_ROWS = 500;
 
   private final Path directory;
@@ -47,18 +47,18 @@ public final class NetworkFile {
   private Optional<Base> base = Optional.empty();
 
   /**
-   * The table in the files that this process has written, and does not rewrite.
+   * The table as stored in the files of the chain that are no longer rewritten.
    *
-   * @param sum of the last of them
-   * @param stamps by file name: somebody may have deleted or changed one since
-   * @param changes how many rows these put or remove
+   * @param sum the checksum of the last such file
+   * @param stamps file stamps by name, to detect an outside change or deletion
+   * @param changes how many rows these files put or remove
    */
   private record Base(Site site, long sum, Map<String, String> stamps, int changes) {}
 
   /**
    * The rows that differ from a table.
    *
-   * @param base the checksum of the file before; they count for no other
+   * @param base the checksum of the previous file; the changes apply only if it matches
    */
   record KeptChanges(int format, long base, NetworkTable put, List<String> removed) {
     int size() {
@@ -66,7 +66,7 @@ public final class NetworkFile {
     }
   }
 
-  /** The table as its file has it. */
+  /** The content of {@code network.json}. */
   record KeptSite(int format, Site site) {}
 
   /**
@@ -81,7 +81,7 @@ public final class NetworkFile {
     return directory.resolve("tunnel.key");
   }
 
-  /** Empty if there is none, or it is damaged. */
+  /** Returns the saved table; empty if it is missing or damaged. */
   public Optional<Site> read() {
     Optional<Site> site =
         LocalTaskStore.read(directory.resolve(NAME), KeptSite.class).map(KeptSite::site);
@@ -90,7 +90,7 @@ public final class NetworkFile {
       for (int link = 0; site.isPresent() && Files.exists(link(link)); link++) {
         KeptChanges changes = LocalTaskStore.read(link(link), KeptChanges.class).orElse(null);
         if (changes == null) {
-          forgetTable(); // it is old, and the next start would not know
+          forgetTable(); // the base is stale, which the next start could not detect
           return Optional.empty();
         }
         if (changes.base() != sum(Files.readAllBytes(before))) {
@@ -113,7 +113,10 @@ public final class NetworkFile {
     return directory.resolve(linkName(number));
   }
 
-  /** Whether it is kept. If not, none is: an old one would undo what the kernel holds. */
+  /**
+   * Saves the table. On failure, returns false and deletes the old file: a restart would apply that
+   * stale table to the kernel.
+   */
   public boolean write(Site site) {
     try {
       Optional<KeptChanges> changes =
@@ -160,7 +163,6 @@ public final class NetworkFile {
     }
   }
 
-  /** Deletes the table, if there is one. */
   public void forgetTable() {
     base = Optional.empty();
     delete(directory.resolve(NAME));
@@ -171,7 +173,7 @@ public final class NetworkFile {
     }
   }
 
-  /** The first one first: without it the others do not count. */
+  /** Deletes the head of the chain first, which invalidates the other change files. */
   private void deleteChanges() throws IOException {
     DurableFiles.delete(link(0));
     try (DirectoryStream<Path> later =
@@ -222,7 +224,8 @@ public final class NetworkFile {
             come(old.localNetworks(), table.localNetworks(), Network::key, touched));
     return Optional.of(new KeptChanges(LocalTaskStore.FORMAT, kept.sum(), put, touched))
         .filter(few -> kept.changes() + few.size() <= 2 * rows)
-        // A guest's id is another node's word, and a removal counts for rows of all kinds.
+        // Verify the diff: a standalone container's id comes from another node, and a removal by id
+        // hits rows of all kinds.
         .filter(exact -> old.changed(put, touched).equals(table));
   }
 
@@ -239,7 +242,7 @@ public final class NetworkFile {
     return (long) file.length << 32 | sum.getValue();
   }
 
-  /** The node whose key is on disk; empty if an older version has created it. */
+  /** Returns the node that owns the tunnel key; empty if an older version created the key. */
   public Optional<NodeId> keyOwner() {
     try {
       return Optional.of(Files.readString(directory.resolve(KEY_OWNER)))
@@ -250,7 +253,7 @@ public final class NetworkFile {
     }
   }
 
-  /** Notes whose key is on disk; false if that has failed. */
+  /** Records the owner of the tunnel key. Returns false on failure. */
   public boolean keyBelongsTo(NodeId node) {
     if (keyOwner().equals(Optional.of(node))) {
       return true; // nothing is written: the disk may be full
@@ -265,7 +268,6 @@ public final class NetworkFile {
     }
   }
 
-  /** Deletes the key, if there is one. */
   public void forgetKey() {
     delete(tunnelKey());
     delete(directory.resolve(KEY_OWNER));

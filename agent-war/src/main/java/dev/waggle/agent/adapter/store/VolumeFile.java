@@ -17,7 +17,7 @@ public final class VolumeFile {
   private final Path directory;
 
   /**
-   * @param plugins so that the node's description does not lose them with each restart
+   * @param plugins saved so that the node's description keeps them across a restart
    */
   public record KeptVolumes(
       int format, List<Subject> volumes, List<Storage.Plugin> plugins, List<CsiInfo> infos) {}

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 public final class ContainerCalls implements Standby.Callee {
   private static final Pattern EXEC_ID = Pattern.compile("[0-9a-f]{64}");
 
-  /** At the words "not supported" {@code docker inspect} goes on to the task of that name. */
+  /** On the words "not supported", {@code docker inspect} falls back to the task of that name. */
   private static final String NO_ENGINE =
       "runs tasks as plain processes, where this is not supported: docker service logs shows their output";
 

@@ -75,7 +75,7 @@ final class EngineRelay {
     }
   }
 
-  /** An engine that still reads HTTP would take these bytes for a second request. */
+  /** Forwards stdin only after a hijack. Before it, the engine would parse a second request. */
   private void passInput() throws IOException {
     for (Optional<byte[]> part = data(); part.isPresent(); part = data()) {
       if (hijacked) {
@@ -106,7 +106,7 @@ final class EngineRelay {
         engine.write(rest);
       }
     } catch (IOException e) {
-      engineReads = false; // its answer is still on its way
+      engineReads = false; // the engine's response may still be readable
     }
   }
 
@@ -130,7 +130,7 @@ final class EngineRelay {
     }
   }
 
-  /** False at the end. An engine that closes with input unread ends by an error. */
+  /** Returns false at EOF or on an error, as when the engine closes with unread input. */
   private boolean receive(ByteBuffer buffer) {
     try {
       return engine.read(buffer) >= 0;

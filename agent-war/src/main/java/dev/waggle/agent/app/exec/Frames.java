@@ -14,7 +14,7 @@ import java.util.Optional;
  * The agent's end of a call about a container. One thread reads; any may write. All calls block.
  */
 final class Frames {
-  /** A manager speaks every second; one that is silent so long is frozen, or without power. */
+  /** A manager sends a frame every second. After this long it is frozen or has lost power. */
   private static final int SILENCE_MILLIS = 60_000;
 
   private final DataInputStream in;
@@ -55,7 +55,7 @@ final class Frames {
     }
   }
 
-  /** The manager closes first: a close with its bytes unread would throw ours away. */
+  /** Lets the manager close first. Closing with unread input would discard our output. */
   void awaitHangUp() throws IOException {
     in.transferTo(OutputStream.nullOutputStream());
   }

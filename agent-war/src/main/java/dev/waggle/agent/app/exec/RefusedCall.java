@@ -2,14 +2,14 @@ package dev.waggle.agent.app.exec;
 
 import dev.waggle.protocol.exec.ExecFrame;
 
-/** What a manager wants does not reach the engine. */
+/** The agent refuses a manager's request instead of passing it to the engine. */
 final class RefusedCall extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final int status;
 
   /**
-   * @param reason words that follow this node's name
+   * @param reason the rest of a sentence that starts with this node's name
    */
   RefusedCall(int status, String reason) {
     super(reason, null, false, false);

@@ -6,11 +6,11 @@ import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
- * The one request of a call. No word of the manager's can change its method, its path or its end.
+ * The HTTP request of one call. Input from the manager cannot alter its method, path or framing.
  *
- * @param head up to the empty line
- * @param length of the body in bytes; negative if it goes in chunks
- * @param hijackStatus with which the engine says that it reads no more HTTP on the connection
+ * @param head the request line and headers
+ * @param length the body's length in bytes; negative if chunked
+ * @param hijackStatus the status with which the engine switches the connection to a raw stream
  */
 record RelayedRequest(String head, long length, OptionalInt hijackStatus) {
   private static final Pattern VERSION = Pattern.compile("[0-9.]+");
@@ -18,7 +18,7 @@ record RelayedRequest(String head, long length, OptionalInt hijackStatus) {
   private static final Pattern VALUE = Pattern.compile("[\\t -~]*");
 
   /**
-   * @param id of a container or an exec, as the engine has told it
+   * @param id a container or exec id that the engine has confirmed
    */
   static RelayedRequest of(ContainerOperation operation, String id, ExecFrame.Head asked)
       throws RefusedCall {

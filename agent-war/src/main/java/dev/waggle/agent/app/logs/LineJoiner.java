@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes whole lines of the parts of one stream, since a frame begins with its length. What does not
- * fit into one piece waits in a file without a name.
+ * Joins the parts of one log stream into lines, because a frame starts with its length. Text that
+ * exceeds one {@link LogPiece} is buffered in an unlinked temporary file.
  */
 final class LineJoiner implements Closeable {
   private final TaskId task;
@@ -76,7 +76,7 @@ final class LineJoiner implements Closeable {
     return rest;
   }
 
-  /** Sends what it has as a line. */
+  /** Sends the buffered text as a line. */
   void flush() throws IOException {
     if (length == 0) {
       return;
@@ -90,7 +90,7 @@ final class LineJoiner implements Closeable {
     out.accept(line);
   }
 
-  /** Forgets what it has. */
+  /** Discards the buffered text. */
   @Override
   public void close() throws IOException {
     first = ByteBuffer.allocate(0);

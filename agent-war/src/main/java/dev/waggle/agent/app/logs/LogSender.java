@@ -30,19 +30,19 @@ import java.util.function.Consumer;
  * and blocks while the manager reads nothing. Shared between threads.
  */
 public final class LogSender implements Standby.Callee {
-  /** Of all calls together; each holds a socket or two files, and 8 KB. */
+  /** The limit across all calls. Each reader holds a socket or two files, and 8 KB. */
   private static final int MOST_READERS = 4_000;
 
-  /** Of one call, beside those that follow. */
+  /** Open readers per call, not counting those that follow. */
   private static final int AT_ONCE = 8;
 
-  /** Of one call that sorts. Further logs are opened as these end. */
+  /** Open readers per sorted call. Further logs are opened as these end. */
   private static final int SORTED_AT_ONCE = 500;
 
   private static final int TURN_MILLIS = 100;
   private static final int BUSY_PAUSE_MILLIS = 4;
 
-  /** Of quiet readers, all calls together: many followers cost latency, not processor time. */
+  /** The total poll rate for idle readers, so that many followers cost latency, not CPU. */
   private static final int POLLS_PER_MILLI = 4;
 
   private static final Duration ALIVE = Duration.ofSeconds(1);
@@ -114,7 +114,7 @@ public final class LogSender implements Standby.Callee {
     }
 
     /**
-     * Runs rounds until one moves nothing or the turn is over.
+     * Polls the readers until none has output or {@link #TURN_MILLIS} has passed.
      *
      * @param all whether the first round polls the quiet readers, too
      * @return whether more output is expected soon
@@ -137,7 +137,7 @@ public final class LogSender implements Standby.Callee {
       return busy;
     }
 
-    /** Waits so long for questions; false when the manager has hung up. */
+    /** Waits up to {@code millis} for log requests. Returns false if the manager has hung up. */
     private boolean listen(int millis) throws IOException {
       call.setSoTimeout(millis);
       try {
@@ -161,7 +161,7 @@ public final class LogSender implements Standby.Callee {
       return true;
     }
 
-    /** Gives a turn to all readers, or to those that do not rest; false if none had anything. */
+    /** Polls all readers once, or only the active ones. Returns false if none had output. */
     private boolean round(boolean all) {
       while (!questions.isEmpty()
           && readers.stream().filter(it -> !it.follows()).count() < AT_ONCE) {
@@ -180,7 +180,7 @@ public final class LogSender implements Standby.Callee {
       return moved;
     }
 
-    /** Sorting takes at most half of the node's readers, so that it turns no other client away. */
+    /** Sorting uses at most half of the node's readers, to leave room for other clients. */
     @Override
     public boolean admitsBeside(int open) {
       return open < AT_ONCE

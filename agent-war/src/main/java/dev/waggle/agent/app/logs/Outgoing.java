@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A whole line or the end of a task, ready to be sent. It may wait without costing more memory than
- * one piece. Its receiver sends or closes it.
+ * A complete log line or a task's end marker, ready to be sent. Only its first piece is in memory.
+ * The receiver must send or close it.
  *
- * @param rest the file with what does not fit into the first piece
+ * @param rest the file with the text beyond the first piece
  */
 record Outgoing(LogPiece first, Optional<FileChannel> rest) implements Closeable {
   static Outgoing end(TaskId task, String fault) {
@@ -22,9 +22,9 @@ record Outgoing(LogPiece first, Optional<FileChannel> rest) implements Closeable
   }
 
   /**
-   * Sends and closes it.
+   * Sends all pieces, then closes the file.
    *
-   * @throws UncheckedIOException if its file cannot be read: the call cannot go on within a line
+   * @throws UncheckedIOException if the file cannot be read; the call cannot resume mid-line
    */
   void sendTo(Consumer<LogPiece> out) {
     try {

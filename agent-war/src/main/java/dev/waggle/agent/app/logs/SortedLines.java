@@ -15,16 +15,16 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The lines of several tasks in the order of their times. A line is sent when each open log has
- * shown its next one. Of each log at most one read waits in memory. Confined to one thread.
+ * Merges the logs of several tasks by timestamp. A line is sent once every open log has yielded its
+ * next line. At most one read per log is buffered. Confined to one thread.
  */
 final class SortedLines {
-  /** Where readers come from. */
+  /** Opens and releases readers within the node's limits. */
   interface Readers {
-    /** Whether another log may be opened beside so many. */
+    /** Whether another log may be opened while {@code open} logs are open. */
     boolean admitsBeside(int open);
 
-    /** Empty if the node reads too many; then the task's end has been sent. */
+    /** Opens a reader. At the node's limit it sends the task's end marker and returns empty. */
     Optional<TaskReader> open(LogQuestion question, Consumer<Outgoing> out);
 
     void release(TaskReader reader);
@@ -36,7 +36,7 @@ final class SortedLines {
    * @param rank decides between lines of the same time
    */
   private record Log(TaskReader reader, Deque<Outgoing> read, int rank) {
-    /** The end of a task has the time 0, so it is sent at once. */
+    /** A task's end marker has time 0, so it is sent at once. */
     long nanos() {
       return read.getFirst().first().nanos();
     }
@@ -61,13 +61,13 @@ final class SortedLines {
     complete = question.order() == LogQuestion.Order.SORTED_LAST;
   }
 
-  /** Whether somebody waits for more lines. */
+  /** Whether all requests have arrived and lines remain to be sent. */
   boolean isBusy() {
     return complete && !(unopened.isEmpty() && awaited.isEmpty() && ready.isEmpty());
   }
 
   /**
-   * Reads the logs that are waited for, and sends what is certain to come next.
+   * Reads the logs with no buffered line, and sends the lines whose order is certain.
    *
    * @param betweenReads runs after each read, which may have blocked
    * @return whether anything moved
@@ -105,7 +105,7 @@ final class SortedLines {
   private void sendOldest() {
     Log log = ready.remove();
     Outgoing next = log.read().removeFirst();
-    // Before the write, which fails if the manager has left.
+    // Update the bookkeeping before the write, which fails if the manager has disconnected.
     if (next.first().kind() == LogPiece.Kind.END) {
       readers.release(log.reader());
     } else if (log.read().isEmpty()) {

@@ -18,16 +18,16 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Answers one question: waits for the task's start if it is to follow, and sends its lines. */
+/** Serves the log request for one task. When following, it waits for the task to start. */
 final class TaskReader {
   private static final Logger LOG = System.getLogger(TaskReader.class.getName());
   private static final Duration FIRST_POLL = Duration.ofMillis(500);
   private static final Duration LONGEST_POLL = Duration.ofSeconds(10);
 
-  /** An engine may search a large file for so long before the first line that is wanted. */
+  /** The read timeout. The engine may scan a large file before it sends the first wanted line. */
   private static final Duration ENGINE_SILENCE = Duration.ofMinutes(2);
 
-  /** So long an engine may take to refill its socket. */
+  /** How long the engine may take to refill its socket buffer. */
   private static final Duration REFILL = Duration.ofMillis(100);
 
   private final TaskRef task;
@@ -66,12 +66,12 @@ final class TaskReader {
     return selection.follow();
   }
 
-  /** Whether it has more than a read takes, or somebody waits for its end. */
+  /** Whether output is arriving in bulk, or the client waits for the end of the log. */
   boolean isBusy() {
     return !follows() || nanoTime.getAsLong() - floodsUntilNanos < 0;
   }
 
-  /** Whether it has caught up with a task that writes little. */
+  /** Whether this reader has caught up with a quiet task. */
   boolean rests() {
     return !hadSome && !isBusy();
   }
@@ -108,7 +108,7 @@ final class TaskReader {
       movedNanos = nanoTime.getAsLong();
       return Flow.MOVED;
     }
-    // Ever less often: a container whose start has failed stays as it is.
+    // Back off: a container whose start has failed never produces output.
     pollNanos =
         now
             + Math.max(

@@ -1,4 +1,4 @@
-/** Sends the output of tasks to a manager that calls. */
+/** Streams task logs to the manager that requests them. */
 @NullMarked
 package dev.waggle.agent.app.logs;
 

@@ -31,10 +31,10 @@ public record GateRequests(
   /** Docker waits as long for an attachment. */
   private static final Duration BRIDGE = Duration.ofSeconds(20);
 
-  /** A node that does not answer holds up a start no longer. */
+  /** The longest that an unresponsive node may delay a container's start. */
   private static final Duration START = Duration.ofSeconds(5);
 
-  /** By the paths of {@link AgentSocket}. */
+  /** Returns the handlers, by the paths of {@link AgentSocket}. */
   public Map<String, Endpoint> endpoints() {
     return Map.of(
         AgentSocket.TABLE,
@@ -69,7 +69,7 @@ public record GateRequests(
     if (admission instanceof AttachAnswer.Refused refused) {
       return Answer.error(refused.status(), refused.message());
     }
-    // With a bridge the container joins, though the mesh has a fault: it may need only its machine.
+    // If the bridge exists, attach despite a mesh fault: the container may need only local peers.
     boolean hasBridge = leases.hasBridge(attach.network());
     Optional<String> fault = coordinator.awaitBridge(attach.network(), hasBridge ? START : BRIDGE);
     if (fault.isPresent() && !hasBridge) {

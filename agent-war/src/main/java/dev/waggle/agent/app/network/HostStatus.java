@@ -39,13 +39,13 @@ final class HostStatus {
   }
 
   /**
-   * @param sites those that the node holds or has applied
+   * @param sites the tables that the node holds or has applied
    */
   void inspect(List<Site> sites) {
     lack = lack.flatMap(before -> plane.lack());
     try {
       addresses = survey.get();
-      // Only a table tells this swarm's bridges from those that another one has left.
+      // Without a table, this swarm's bridges cannot be told from another swarm's leftovers.
       used =
           sites.isEmpty()
               ? addresses.usedBesideOverlays()
@@ -56,7 +56,7 @@ final class HostStatus {
                       .toList());
       key.load(supportsNetworks());
     } catch (NetworkFailure e) {
-      LOG.log(Level.WARNING, "{0}", e.text()); // networks go on with what was known
+      LOG.log(Level.WARNING, "{0}", e.text()); // keep the previous results
     }
   }
 
@@ -64,7 +64,7 @@ final class HostStatus {
     return lack.isEmpty();
   }
 
-  /** Why the host, or the node's address, allows no network. */
+  /** Returns why the host or the node's address cannot support overlay networks, if so. */
   Optional<String> lack(Optional<Self> self) {
     return lack.or(
         () ->

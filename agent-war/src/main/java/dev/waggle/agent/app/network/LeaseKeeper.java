@@ -21,14 +21,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The thread that keeps the node's report equal to the addresses of its standalone containers, and
- * the way to a new address. Thread-safe.
+ * Obtains addresses for standalone containers. Its thread keeps the leases in the node's report in
+ * sync with the addresses that those containers use. Thread-safe.
  */
 public final class LeaseKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(LeaseKeeper.class.getName());
   private static final Duration POLL = Duration.ofSeconds(5);
 
-  /** While somebody waits for an address. */
+  /** The poll interval while a container waits for an address. */
   private static final Duration HURRY = Duration.ofMillis(250);
 
   private final NetworkCoordinator coordinator;
@@ -43,7 +43,6 @@ public final class LeaseKeeper implements AutoCloseable {
 
   private long listedFromNanos = System.nanoTime();
 
-  /** Nothing happens before {@link #start}. */
   public LeaseKeeper(NetworkCoordinator coordinator, Tenants tenants) {
     this.coordinator = coordinator;
     this.tenants = tenants;
@@ -117,7 +116,7 @@ public final class LeaseKeeper implements AutoCloseable {
           listedMillis = millis();
         }
         publish();
-        // Without an attachable network only another table can give it something to do.
+        // Without an attachable network there is nothing to do until the table changes.
         Duration pause =
             rows.isEmpty() && desired.told().isPresent() ? POLL : Duration.ofSeconds(1);
         desired = coordinator.next(Optional.of(desired), hurries ? HURRY : pause);
@@ -139,7 +138,7 @@ public final class LeaseKeeper implements AutoCloseable {
     }
   }
 
-  /** Callers that wait together share one list. If it fails, all stays as it is. */
+  /** Lists the standalone containers; false on failure. Concurrent callers share one request. */
   private boolean list() {
     long asked = System.nanoTime();
     synchronized (listing) {

@@ -63,11 +63,7 @@ public final class NetworkCoordinator {
   /** The {@link Desired#hints} of the last desired state that the keeper has acted on. */
   private long hintsTaken;
 
-  /**
-   * Who this node is.
-   *
-   * @param address of its data path
-   */
+  /** This node's id and data path address. */
   public record Self(NodeId node, String address) {
     public static Self of(NodeIdentity identity) {
       NodeIdentity.Listeners listeners = identity.listeners();
@@ -80,18 +76,18 @@ public final class NetworkCoordinator {
   }
 
   /**
-   * All that the keeper acts on.
+   * The desired state, which is the keeper's whole input.
    *
-   * @param told the leader's table; empty until one has come to this process
-   * @param index of its fence
+   * @param told the leader's table; empty until this process has received one
+   * @param index the log index of that table's fence
    * @param left whether the node is in no swarm, and its last task is gone
-   * @param ended ids of this node's tasks that run no more
-   * @param stopping ids of those that are about to get their stop signal
+   * @param ended ids of this node's tasks that no longer run
+   * @param stopping ids of the tasks that are about to get their stop signal
    * @param blind whether the node cannot tell if its containers still run
-   * @param reach what the node has found out about other machines
-   * @param closed the ways to other machines that do not work
-   * @param awaited the networks that a client is putting a container on
-   * @param hints counts the times that the host may have changed
+   * @param reach the results of probing other machines
+   * @param closed warnings about blocked paths to other machines
+   * @param awaited the networks to which a client is attaching a container
+   * @param hints incremented whenever the host may have changed
    */
   @RecordBuilder
   record Desired(
@@ -107,19 +103,19 @@ public final class NetworkCoordinator {
       Set<NetworkId> awaited,
       long hints)
       implements NetworkCoordinatorDesiredBuilder.With {
-    /** Whether the membership as that node is over: this one has left, or has another id. */
+    /** Whether the membership under that id is over: this node has left, or has a new id. */
     boolean ends(NodeId member) {
       return left || self.filter(now -> !now.node().equals(member)).isPresent();
     }
   }
 
   /**
-   * What the keeper has made of it.
+   * The applied state, which is the keeper's output.
    *
-   * @param lack why the host can carry no network
-   * @param site what is in effect, without the networks that are not
-   * @param unready why those are not
-   * @param fault why a newer site is not in effect
+   * @param lack why the host cannot support overlay networks
+   * @param site the table in effect, without the networks that are not ready
+   * @param unready the reason for each network that is not ready
+   * @param fault why a newer table could not be applied
    */
   record Standing(
       Optional<String> lack,
@@ -128,18 +124,18 @@ public final class NetworkCoordinator {
       Optional<String> fault,
       Optional<NetworkReport> report) {}
 
-  /** Tells, on the keeper's thread, that there is another {@link #report}. */
+  /** Sets the listener that is called, on any thread, when {@link #report} changes. */
   public void onReport(Runnable told) {
     reported = told;
   }
 
-  /** What the next heartbeat says. */
+  /** Returns the network report for the next heartbeat. */
   public synchronized Optional<NetworkReport> report() {
     return standing.flatMap(Standing::report).map(report -> report.withLeases(leases));
   }
 
   /**
-   * How the node stands.
+   * Updates the node's membership, session and tasks.
    *
    * @param self empty if it is in no swarm
    * @param exited tasks whose containers have exited, though their state does not say so yet
@@ -160,7 +156,7 @@ public final class NetworkCoordinator {
       } else if (exited.contains(task.id())) {
         ended.add(id);
         if (desired.blind()) {
-          stopping.add(id); // its status will not tell the other nodes soon
+          stopping.add(id); // its status will be late, so report it as stopping
         }
       } else if (desired.stopping().contains(id) && !desired.ended().contains(id)) {
         stopping.add(id);
@@ -176,7 +172,7 @@ public final class NetworkCoordinator {
             .build());
   }
 
-  /** Whether the node cannot tell if its containers still run. */
+  /** Sets whether the node cannot tell if its containers still run. */
   public synchronized void blind(boolean blind) {
     want(desired.withBlind(blind));
   }
@@ -193,15 +189,15 @@ public final class NetworkCoordinator {
         .toList();
   }
 
-  /** A session begins, or a message was refused: the next table must be a whole one. */
+  /** Requires the next table to be a full one, as after a new session or a refused message. */
   public synchronized void expectWhole() {
     hasWhole = false;
   }
 
   /**
-   * Takes what the leader says.
+   * Applies a network table message from the leader.
    *
-   * @return false if it is a change of a table that this node does not hold
+   * @return false if it is a delta, and this node lacks the full table
    */
   public synchronized boolean told(ManagerMessage.Networks message, NodeId self) {
     hasWhole |= message.whole();
@@ -220,10 +216,9 @@ public final class NetworkCoordinator {
   }
 
   /**
-   * Blocks until the containers that the engine has now, running or not, can resolve their names,
-   * at most so long.
+   * Blocks until DNS is set up for all containers that the engine has now, running or not.
    *
-   * @return false if that took too long
+   * @return false on timeout
    */
   public boolean awaitContainers(Duration most) throws InterruptedException {
     AtomicLong due = new AtomicLong(Long.MAX_VALUE);
@@ -245,7 +240,7 @@ public final class NetworkCoordinator {
     plane.ifPresent(own -> own.expect(container, pid));
   }
 
-  /** The start that was expected is over, whatever came of it. */
+  /** Reports that an expected container start has succeeded or failed. */
   void started(String container) {
     refresh(
         () -> {
@@ -280,7 +275,7 @@ public final class NetworkCoordinator {
     return inSession ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - apartSinceNanos);
   }
 
-  /** The leader's table; until one comes, the one that the node has kept. */
+  /** Returns the leader's table, or the saved one until the leader has sent any. */
   synchronized Optional<Site> known() {
     return desired.told().or(() -> kept).filter(site -> !desired.ends(site.self()));
   }
@@ -295,7 +290,7 @@ public final class NetworkCoordinator {
     return desired.told().filter(site -> !desired.ends(site.self()));
   }
 
-  /** The claims reach the leader at once, however long the keeper takes. */
+  /** Publishes the lease claims at once, without waiting for the keeper. */
   void lease(Set<NetworkId> awaited, Optional<LeaseClaims> claims) {
     boolean news;
     synchronized (this) {
@@ -308,7 +303,7 @@ public final class NetworkCoordinator {
     }
   }
 
-  /** Blocks until a container can join the network, at most so long; why it cannot. */
+  /** Blocks until a container can join the network. On failure or timeout, returns the reason. */
   synchronized Optional<String> awaitBridge(NetworkId network, Duration most)
       throws InterruptedException {
     BooleanSupplier ready =
@@ -320,7 +315,7 @@ public final class NetworkCoordinator {
     return ready.getAsBoolean() ? Optional.empty() : Optional.of(obstacle(network));
   }
 
-  /** Blocks until every node with a session routes to this leased address, at most so long. */
+  /** Blocks until every node with a session routes to this leased address, or the timeout. */
   synchronized void awaitRoutes(NetworkId network, String ip, Duration most)
       throws InterruptedException {
     until(
@@ -336,7 +331,7 @@ public final class NetworkCoordinator {
         most);
   }
 
-  /** The table that a restart would begin with. */
+  /** Returns the table saved on disk. */
   synchronized Optional<Site> kept() {
     return kept;
   }
@@ -349,7 +344,7 @@ public final class NetworkCoordinator {
     return standing.flatMap(Standing::site);
   }
 
-  /** Blocks until something else is wanted than {@code known}, at most so long. */
+  /** Blocks until the desired state differs from {@code known}, or the timeout. Returns it. */
   synchronized Desired next(Optional<Desired> known, Duration most) throws InterruptedException {
     until(() -> !known.equals(Optional.of(desired)), most);
     return desired;
@@ -368,16 +363,13 @@ public final class NetworkCoordinator {
     }
   }
 
-  /** Whether the host can carry networks; blocks until it was checked, at most so long. */
+  /** Whether the host supports overlay networks. Waits for its first check, up to the timeout. */
   synchronized boolean carries(Duration most) throws InterruptedException {
     until(() -> standing.isPresent(), most);
     return standing.filter(now -> now.lack().isEmpty()).isPresent();
   }
 
-  /**
-   * Blocks until the task can join these networks, given with their names, at most so long; why it
-   * cannot.
-   */
+  /** Blocks until the task can join the networks (names by id). On timeout, returns the reason. */
   synchronized Optional<String> awaitRoom(
       TaskId task, Map<NetworkId, String> networks, Duration most) throws InterruptedException {
     until(() -> missing(task, networks).isEmpty(), most);
@@ -390,10 +382,10 @@ public final class NetworkCoordinator {
   }
 
   /**
-   * Takes a task out of this node's balancers, and blocks until all nodes have done so, at most so
-   * long. Without a session nobody would say so.
+   * Removes a task from this node's load balancers, and blocks until all nodes have done so, or the
+   * timeout. Without a session it does not wait, because no confirmation could arrive.
    *
-   * @return whether it may have been given connections until now
+   * @return whether the task may have received connections until now
    */
   synchronized boolean drain(TaskId task, Duration most) throws InterruptedException {
     if (desired.ended().contains(task.value())
@@ -403,7 +395,7 @@ public final class NetworkCoordinator {
     Set<String> stopping = new HashSet<>(desired.stopping());
     stopping.add(task.value());
     want(desired.withStopping(stopping));
-    // In effect, too: local mode takes a task's names away only when it is drained.
+    // Wait for the applied table, too: local mode removes aliases only from a drained task.
     until(
         () ->
             !inSession

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * The one thread that puts the network table into effect: with each change, and every five seconds
- * to mend what others took away. Without a table it leaves the host as it is.
+ * to repair changes by other programs. Without a table it leaves the host as it is.
  */
 public final class NetworkKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(NetworkKeeper.class.getName());
@@ -38,12 +38,10 @@ public final class NetworkKeeper implements AutoCloseable {
   private static final Duration AGAIN = Duration.ofSeconds(1);
   private static final Duration SOON = Duration.ofMillis(200);
 
-  /** The file may be a second behind the kernel: a leader gets so long to send something better. */
+  /** How long to wait for a leader's table before applying the saved one, which may be stale. */
   private static final Duration FOR_A_LEADER = Duration.ofSeconds(3);
 
-  /**
-   * In a large swarm inspecting the host takes long. The pause after it is so many times longer.
-   */
+  /** The pause after a repair, as a multiple of its duration. Large swarms repair slowly. */
   private static final int REST = 20;
 
   private final NetworkCoordinator coordinator;
@@ -70,7 +68,6 @@ public final class NetworkKeeper implements AutoCloseable {
   private long repairAtNanos = begunNanos;
   private long writeAtNanos = begunNanos;
 
-  /** Nothing happens before {@link #start}. */
   public NetworkKeeper(
       NetworkCoordinator coordinator,
       DataPlane plane,
@@ -93,7 +90,7 @@ public final class NetworkKeeper implements AutoCloseable {
     }
   }
 
-  /** Lets the change that is under way end; what works without the agent stays. */
+  /** Lets the running change finish. Whatever works without the agent stays in place. */
   @Override
   public void close() {
     closed = true;
@@ -157,7 +154,7 @@ public final class NetworkKeeper implements AutoCloseable {
       if (held.isPresent() && trusted && host.lack(desired.self()).isEmpty()) {
         apply(held.get(), desired, repair);
       } else if (held.isEmpty() && repair) {
-        former.ifPresent(this::clear); // a guest may have kept a bridge in use
+        former.ifPresent(this::clear); // a standalone container may have kept a bridge in use
       }
       if (repair || changed) {
         findLeftovers(desired);
@@ -199,7 +196,7 @@ public final class NetworkKeeper implements AutoCloseable {
     }
     boolean begins = key.follow(desired, held);
     if (over.isPresent()) {
-      file.forgetTable(); // after the key, whose owner it names
+      file.forgetTable(); // after the key, because the table identifies the key's owner
       former = over;
       held = Optional.empty();
       written = Optional.empty();
@@ -256,14 +253,14 @@ public final class NetworkKeeper implements AutoCloseable {
     unready = missing;
     applied = Optional.of(site);
     if (!result.owesNames()) {
-      appliedIndex = desired.index(); // which lets a task stop that has left the table
+      appliedIndex = desired.index(); // confirming the index lets drained tasks stop
     }
     appliedHints = desired.hints();
   }
 
   private NetworkReport report(
       NetworkCoordinator.Self self, Desired desired, List<String> troubles) {
-    // The guests of before the start are still there, and must not leave the others' names.
+    // After a restart, keep reporting the known standalone containers, or DNS would drop them.
     List<MemberRow> guests =
         applied.isPresent() ? result.guests() : held.map(Site::guests).orElse(List.of());
     return host.report(self)
@@ -274,7 +271,7 @@ public final class NetworkKeeper implements AutoCloseable {
         .build();
   }
 
-  /** Each is written to the log when it begins. */
+  /** Collects the current warnings, and logs the new ones. */
   private List<String> troubles(Desired desired) {
     List<String> troubles = new ArrayList<>(fault.stream().toList());
     for (NetworkRow network : held.map(site -> site.table().networks()).orElse(List.of())) {

@@ -30,16 +30,16 @@ import java.util.function.Consumer;
  * sends them new connections.
  */
 public final class NetworkedEngine implements Engine {
-  /** After that the task's status says what it waits for, and it waits again. */
+  /** The wait for networks. After it the task's status shows the reason, and the wait repeats. */
   private static final Duration ROOM = Duration.ofSeconds(10);
 
-  /** A node that does not answer holds up a stop no longer. */
+  /** The longest that an unresponsive node may delay a stop. */
   private static final Duration DRAIN = Duration.ofSeconds(5);
 
   private final Engine engine;
   private final NetworkCoordinator coordinator;
 
-  /** For the last connections to be accepted. In local mode clients hold a task's own address. */
+  /** The pause between drain and stop. Longer in local mode, where clients hold the task's IP. */
   private final Duration quiet;
 
   public NetworkedEngine(Engine engine, NetworkCoordinator coordinator, NetworkForm form) {
@@ -48,9 +48,7 @@ public final class NetworkedEngine implements Engine {
     this.quiet = Duration.ofMillis(form == NetworkForm.LOCAL ? 1_000 : 300);
   }
 
-  /**
-   * With the plugin {@code overlay}, by which the scheduler knows that the node carries networks.
-   */
+  /** Adds the plugin {@code overlay}, which tells the scheduler that overlays work here. */
   @Override
   public EngineFacts describe() {
     EngineFacts facts = engine.describe();
@@ -73,9 +71,7 @@ public final class NetworkedEngine implements Engine {
     engine.accept(task);
   }
 
-  /**
-   * Waits here, where it takes no other task's turn to start, and asks no registry again and again.
-   */
+  /** Waits for networks before the pull, so retries hold no start permit and repeat no pull. */
   @Override
   public void pull(AssignedTask task, Consumer<Progress> progress) {
     awaitRoom(task, ROOM);

@@ -19,7 +19,7 @@ final class PeerWatch implements AutoCloseable {
   private static final Duration ROUND = Duration.ofSeconds(1);
   private static final int ROUNDS_WITH_LEADER = 3;
 
-  /** An election is over sooner. */
+  /** Longer than an election takes. */
   private static final Duration LEADERLESS = Duration.ofSeconds(5);
 
   private final NetworkCoordinator coordinator;
@@ -29,7 +29,6 @@ final class PeerWatch implements AutoCloseable {
           work -> Threads.daemon("waggle-network-peers", work));
   private long round;
 
-  /** Nothing happens before {@link #start}. */
   PeerWatch(NetworkCoordinator coordinator) {
     this.coordinator = coordinator;
   }

@@ -25,7 +25,7 @@ final class TunnelKey {
   /**
    * Deletes the key if its membership is over, also one that never got a table.
    *
-   * @param held the table; it tells whose key an older version has left on disk
+   * @param held the saved table, which identifies the owner of an older version's key
    * @return whether a membership begins, which needs a key
    */
   boolean follow(Desired desired, Optional<Site> held) {

@@ -1,3 +1,3 @@
-/** The threads that keep a node's networks, and what makes its tasks wait for them. */
+/** The threads that maintain a node's networks, and the engine wrapper that waits for them. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.app.network;

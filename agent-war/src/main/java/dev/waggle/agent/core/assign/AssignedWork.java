@@ -15,11 +15,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the managers want of this node, as far as they have said.
+ * The tasks, secrets and configs that the managers have assigned to this node.
  *
- * @param highest where the newest message that was taken came from; lower ones are refused
- * @param sequence of that message in its session; empty while the session has sent none
- * @param complete whether a complete set has come in this process's life
+ * @param highest the fence of the newest accepted message; lower ones are refused
+ * @param sequence that message's number in its session; empty while the session has sent none
+ * @param complete whether this process has received a complete set
  * @param secrets kept in memory only
  */
 public record AssignedWork(
@@ -35,13 +35,13 @@ public record AssignedWork(
     configs = Collections.unmodifiableSortedMap(new TreeMap<>(configs));
   }
 
-  /** What a process knows when it starts: what the one before it kept. */
+  /** Returns the initial state of a process, from what the previous one has saved. */
   public static AssignedWork resumed(Optional<Fence> highest, Map<TaskId, AssignedTask> tasks) {
     return new AssignedWork(
         highest, OptionalLong.empty(), false, new TreeMap<>(tasks), Map.of(), Map.of());
   }
 
-  /** The same at the beginning of a session, which sends a complete set first. */
+  /** Returns a copy without a sequence number: a new session starts with a complete set. */
   public AssignedWork inNewSession() {
     return new AssignedWork(highest, OptionalLong.empty(), complete, tasks, secrets, configs);
   }

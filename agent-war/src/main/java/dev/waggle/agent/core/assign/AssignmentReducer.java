@@ -19,11 +19,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Applies assignment messages to what is known; pure. */
+/** Applies assignment messages to {@link AssignedWork}. Pure. */
 public final class AssignmentReducer {
   private AssignmentReducer() {}
 
-  /** Takes a complete set: what it does not name is withdrawn. */
+  /** Applies a complete set. Tasks that it does not list are withdrawn. */
   public static Reduction apply(AssignedWork work, AssignmentSet set) {
     if (!isAdmitted(work, set.fence())) {
       return new Reduction.Refused(set.fence(), work.highest().orElseThrow());
@@ -44,7 +44,7 @@ public final class AssignmentReducer {
     return new Reduction.Taken(next, changed, withdrawn);
   }
 
-  /** Takes a change, if it follows the message before it. */
+  /** Applies an incremental change, if it has the next sequence number. */
   public static Reduction apply(AssignedWork work, AssignmentChange change) {
     if (!isAdmitted(work, change.fence())) {
       return new Reduction.Refused(change.fence(), work.highest().orElseThrow());
@@ -70,12 +70,11 @@ public final class AssignmentReducer {
     return new Reduction.Taken(next, changed, withdrawn);
   }
 
-  /** Whether what comes from there is heard: the same swarm, and not from before what is held. */
+  /** Whether the fence is of the same swarm and not below the highest accepted one. */
   public static boolean isAdmitted(AssignedWork work, Fence offered) {
     return isAdmitted(work.highest(), offered);
   }
 
-  /** The same, where only the highest fence is known. */
   public static boolean isAdmitted(Optional<Fence> highest, Fence offered) {
     return highest
         .map(held -> held.swarm().equals(offered.swarm()) && !offered.isBelow(held))
@@ -98,7 +97,7 @@ public final class AssignmentReducer {
     }
   }
 
-  /** A desired state is never lowered: what would do that changes nothing. */
+  /** Ignores an update that would move the task's desired state backwards. */
   private static AssignedTask notLowered(AssignedTask held, AssignedTask offered) {
     return offered.desiredState().isBefore(held.desiredState()) ? held : offered;
   }

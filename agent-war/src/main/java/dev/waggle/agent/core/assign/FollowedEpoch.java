@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Which epoch of the swarm this node follows. A later one may have been begun by a manager that was
- * only cut off, while the managers of this one go on. So the node changes over only after it has
- * looked for a leader of its own for a minute, and never back. The minute begins when a manager of
- * the later epoch answers: a node that reaches nobody has not searched. Confined to the thread of
- * its owner.
+ * Decides which epoch of the swarm this node follows. A manager that was merely partitioned may
+ * have started a later epoch while the current managers still run. So the node switches only after
+ * a minute without a leader of its own epoch, and never switches back. The minute starts when a
+ * manager of the later epoch answers, because until then the node itself may be cut off. Confined
+ * to the thread of its owner.
  */
 public final class FollowedEpoch {
   /** Longer than any change of leaders takes. */
@@ -17,12 +17,12 @@ public final class FollowedEpoch {
 
   private OptionalLong refusedAtMillis = OptionalLong.empty();
 
-  /** A leader of the epoch that is held speaks. */
+  /** Records a message from a leader of the current epoch. */
   public void led() {
     refusedAtMillis = OptionalLong.empty();
   }
 
-  /** A manager of a later epoch answers, and takes this node only if it follows any. */
+  /** Records that a manager of a later epoch has refused this node, which starts the minute. */
   public void refused(long nowMillis) {
     if (refusedAtMillis.isEmpty()) {
       refusedAtMillis = OptionalLong.of(nowMillis);
@@ -32,7 +32,7 @@ public final class FollowedEpoch {
   /**
    * The only epoch whose managers are followed now; empty if any later one is.
    *
-   * @param held the highest fence that was taken
+   * @param held the highest fence accepted so far
    */
   public OptionalLong only(Optional<Fence> held, long nowMillis) {
     boolean searched =

@@ -5,20 +5,20 @@ import dev.waggle.protocol.Fence;
 import java.util.OptionalLong;
 import java.util.SortedSet;
 
-/** What came of an assignment message. */
+/** The result of applying an assignment message. */
 public sealed interface Reduction {
   /**
-   * It was taken.
+   * The message was applied.
    *
-   * @param changed tasks that are new or wanted differently
-   * @param withdrawn tasks that are no longer named
+   * @param changed tasks that are new or changed
+   * @param withdrawn tasks that are no longer assigned
    */
   record Taken(AssignedWork work, SortedSet<TaskId> changed, SortedSet<TaskId> withdrawn)
       implements Reduction {}
 
-  /** It comes from before what is held; nothing changed. The heartbeat tells what is held. */
+  /** The message's fence is stale, so nothing changed. The heartbeat reports the held fence. */
   record Refused(Fence offered, Fence held) implements Reduction {}
 
-  /** A message before it is missing; nothing changed. A new session brings a complete set. */
+  /** An earlier message is missing, so nothing changed. A new session brings a complete set. */
   record Gap(OptionalLong held, long got) implements Reduction {}
 }

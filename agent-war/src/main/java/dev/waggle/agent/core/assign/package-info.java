@@ -1,3 +1,3 @@
-/** What the managers want of this node. Pure: no input, output, clock or thread. */
+/** The work that the managers have assigned to this node. Pure: no I/O, clock or thread. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.assign;

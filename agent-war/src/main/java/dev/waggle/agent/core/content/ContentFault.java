@@ -1,6 +1,6 @@
 package dev.waggle.agent.core.content;
 
-/** A task cannot be given what it needs; the message is for the operator. */
+/** A task's templates, secrets or configs cannot be provided. The message is for the operator. */
 public final class ContentFault extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -19,7 +19,6 @@ public final class ContentFault extends RuntimeException {
     return new ContentFault(text, true);
   }
 
-  /** Whether it may pass. */
   public boolean isTemporary() {
     return temporary;
   }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public final class DrivenSecrets {
   private DrivenSecrets() {}
 
-  /** Those that the task uses, each once. */
+  /** Returns the distinct driver secrets that the task uses. */
   public static List<Secret> of(AssignedTask task, NodeSupply supply) {
     return task.task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty().secretsOrEmpty().stream()
         .flatMap(
@@ -32,7 +32,7 @@ public final class DrivenSecrets {
   }
 
   /**
-   * The supply in which the secret is a plain one with that value.
+   * Returns a copy of the supply in which the secret has the fetched value and no driver.
    *
    * @throws ContentFault if there is no value
    */

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where in a container the files of its secrets and configs are, secrets first. */
+/** The paths of a container's secret and config files, secrets first. */
 public final class FilePlaces {
   private static final String SECRETS = "/run/secrets/";
 
   private FilePlaces() {}
 
-  /** One path for each reference that asks for a file; a file's place is its number here. */
+  /** Returns one path per file reference. A file's "place" is its index in this list. */
   public static List<String> of(ContainerSpec container) {
     List<String> places = new ArrayList<>();
     references(container).forEach(reference -> places.add(reference.path()));
@@ -40,7 +40,7 @@ public final class FilePlaces {
     return r.file().map(file -> new Reference(true, r.secretId().orElse(""), file));
   }
 
-  /** A config for the runtime, such as a credential spec, is no file. */
+  /** A config for the runtime, such as a credential spec, has no file. */
   private static Optional<Reference> config(ConfigReference r) {
     return r.file().map(file -> new Reference(false, r.configId().orElse(""), file));
   }

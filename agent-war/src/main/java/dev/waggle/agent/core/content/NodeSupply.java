@@ -8,16 +8,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a node has at this moment for its tasks.
+ * The node facts, secrets and configs currently available to this node's tasks.
  *
- * @param node what it says of itself; empty until its engine has answered
+ * @param node empty until the engine has answered
  */
 public record NodeSupply(
     Optional<Facts> node, Map<SecretId, Secret> secrets, Map<ConfigId, Config> configs) {
-  /** Nothing yet. */
   public static final NodeSupply NOTHING = new NodeSupply(Optional.empty(), Map.of(), Map.of());
 
-  /** A node as templates know it. */
+  /** The node's values for templates. */
   public record Facts(String hostname, String os, String architecture) {}
 
   @Override

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What a task is given of all that its node has; a task sees only what its own spec names. */
+/** Expands a task's templates and builds its files, from only the secrets that its spec names. */
 public final class TaskContent {
   private static final String GOLANG = "golang";
 
@@ -42,7 +42,7 @@ public final class TaskContent {
   /**
    * The task with the templates of its spec expanded.
    *
-   * @throws ContentFault if one cannot be, which is fatal, or the node is not known yet
+   * @throws ContentFault fatal for an invalid template; temporary while node facts are missing
    */
   public static AssignedTask expanded(AssignedTask task, NodeSupply supply) {
     return new TaskContent(task, supply).expanded();
@@ -52,7 +52,7 @@ public final class TaskContent {
    * The files of the task's secrets and configs, in the order of {@link FilePlaces}.
    *
    * @param task as it was assigned, with its templates
-   * @throws ContentFault if one is missing, or cannot be as it is asked for
+   * @throws ContentFault if a secret or config is missing, or its template or owner is invalid
    */
   public static List<ContainerFile> files(AssignedTask task, NodeSupply supply) {
     TaskContent content = new TaskContent(task, supply);
@@ -144,12 +144,12 @@ public final class TaskContent {
     }
   }
 
-  /** A loop may call these functions many times, so none searches the spec. */
+  /** Precomputes the lookups, because a template loop may call these functions many times. */
   private TemplateScope payloadScope() {
     Map<String, String> variables = variables();
     Function<String, String> secrets = idsByTarget(true);
     Function<String, String> configs = idsByTarget(false);
-    // The bytes themselves, also of a templated one: nothing is expanded twice.
+    // Return the raw bytes even of a templated secret or config: expansion is not recursive.
     return TaskScope.of(assigned, supply)
         .withFunctions(
             secrets.andThen(id -> named(storedSecret(id).spec().data())),
@@ -177,7 +177,7 @@ public final class TaskContent {
     return data.map(Payload::bytes).orElseGet(() -> new byte[0]);
   }
 
-  /** As the container gets them. */
+  /** Returns the container's environment, with its templates expanded. */
   private Map<String, String> variables() {
     ContainerSpec given = expanded().task().spec().orElse(TaskSpec.EMPTY).containerOrEmpty();
     Map<String, String> variables = new TreeMap<>();

@@ -8,7 +8,7 @@ import dev.waggle.model.template.TemplateScope.TaskNames;
 import dev.waggle.protocol.AssignedTask;
 import java.util.Map;
 
-/** What templates can name of an assigned task. */
+/** Builds the values that a task's templates can refer to. */
 final class TaskScope {
   private TaskScope() {}
 

@@ -1,3 +1,3 @@
-/** What a task's container is given: its spec without templates, its files. Pure. */
+/** Template expansion for task specs, and the files of secrets and configs. Pure. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.content;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What clean-up keeps on the node's disk.
+ * The state that image clean-up saves on the node's disk.
  *
  * @param users the image of each live task's container: its tag may mean another image by now
  */

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /** The engine's images, as far as clean-up needs them. Shared between threads. */
 public interface ImageStore {
-  /** Of a runtime without images. */
+  /** For a runtime without images. */
   ImageStore NONE =
       new ImageStore() {
         @Override
@@ -22,7 +22,7 @@ public interface ImageStore {
   /**
    * A successful pull. Names are keys, see {@code ImageReference.key}.
    *
-   * @param key the name that was pulled, and means this image now
+   * @param key the name that was pulled, which now refers to this image
    * @param added the names that the pull has given to the image
    * @param fresh whether the engine did not have the image before
    */
@@ -38,9 +38,9 @@ public interface ImageStore {
 
   enum Result {
     REMOVED,
-    /** Somebody else has removed it. */
+    /** The image was already gone. */
     ABSENT,
-    /** Another name or container holds it. */
+    /** The image stays, because another name or container refers to it. */
     HELD,
     FAILED
   }
@@ -48,6 +48,6 @@ public interface ImageStore {
   /** The pulls since the last call. Does not block. */
   List<Pulled> takePulls();
 
-  /** Blocks, and never uses force. A pull of one of the names waits until it is over. */
+  /** Removes the image without force. Blocks, and makes pulls of its names wait meanwhile. */
   Result remove(Removal removal);
 }

@@ -22,10 +22,10 @@ import java.util.stream.Collectors;
 
 /**
  * Decides which images are removed. Each minute it asks the leader about the unused ones; a sweep
- * then removes those of the answer, one at a time. Confined to the thread of its owner.
+ * then removes those that the leader confirms, one at a time. Confined to the thread of its owner.
  */
 public final class ImageSweeper {
-  /** Also how long an answer holds, counted from its question, and the least idle time. */
+  /** The query interval. Also an answer's lifetime from its query, and the minimum idle time. */
   public static final long ASK_MILLIS = 60_000;
 
   private static final long PRESSED_IDLE_MILLIS = 600_000;
@@ -37,7 +37,7 @@ public final class ImageSweeper {
   private final Deque<String> sweep = new ArrayDeque<>();
   private Optional<ImageQuestion> question = Optional.empty();
 
-  /** As the leader last said; empty while clean-up is off. */
+  /** The idle time before removal, from the leader's last answer; empty if clean-up is off. */
   private Optional<Duration> after = Optional.empty();
 
   private RemovedImages removed;
@@ -59,24 +59,24 @@ public final class ImageSweeper {
     images.pulled(pull, nowMillis);
   }
 
-  /** How full the engine's disk is; to be told after each removal, too. */
+  /** Sets how full the engine's disk is. Call it after each removal, too. */
   public void diskIsAt(int percent) {
     pressed = pressed ? percent > PRESSED_UNTIL_PERCENT : percent >= PRESSED_FROM_PERCENT;
   }
 
-  /** For the node's status. A node that has pulled nothing has no part in a full disk. */
+  /** Returns a disk pressure warning for the node's status, unless it has pulled no image. */
   public Optional<String> warning() {
     return pressed && !images.all().isEmpty()
         ? Optional.of(ImageQuestion.DISK_PRESSURE + ": free some space")
         : Optional.empty();
   }
 
-  /** For the heartbeat. */
+  /** Returns the open query, which the heartbeat carries. */
   public Optional<ImageQuestion> question() {
     return question;
   }
 
-  /** Takes the answer to the open question, unless it comes from below the fence of the work. */
+  /** Accepts the leader's answer to the open query, unless its fence is stale. */
   public void answered(ManagerMessage.UnusedImages answer, AssignedWork work) {
     if (question.isEmpty()
         || answer.number() != questions
@@ -96,8 +96,8 @@ public final class ImageSweeper {
   }
 
   /**
-   * The removal to begin now; its end is told to {@link #finished}. Asked after each change of the
-   * tasks, and each second.
+   * Returns the removal to start now, whose result must be passed to {@link #finished}. Call it
+   * after each change of the tasks, and every second.
    */
   public Optional<ImageStore.Removal> next(Map<TaskId, LocalTask> tasks, long nowMillis) {
     if (!images.all().isEmpty()) {
@@ -135,12 +135,12 @@ public final class ImageSweeper {
                 }
                 case ABSENT -> images.forget(image);
                 case HELD -> images.use(image, nowMillis);
-                case FAILED -> {} // it is in a later question again
+                case FAILED -> {} // retried after a later query
               }
             });
   }
 
-  /** The node has left its swarm. The images stay, and so do their notes. */
+  /** Resets the sweep after the node has left its swarm. The images and their records stay. */
   public void left() {
     sweep.clear();
     question = Optional.empty();
@@ -174,7 +174,7 @@ public final class ImageSweeper {
             : Optional.empty();
   }
 
-  /** Images that specs name stay due for ever, and must not keep the others from their turn. */
+  /** Rotates the candidates: images that specs name stay due forever, and would starve others. */
   private List<ImageQuestion.Image> inTurn(long nowMillis) {
     List<Image> due =
         images.all().stream()

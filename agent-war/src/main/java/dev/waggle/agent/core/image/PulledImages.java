@@ -19,15 +19,15 @@ import java.util.TreeSet;
 
 /** The images that this node has pulled, their names, and when a task last used each. */
 final class PulledImages {
-  /** Beyond this the image that was unused longest is forgotten, and so it stays. */
+  /** Beyond this the least recently used image is forgotten, and so is never removed. */
   static final int MOST = 5_000;
 
-  /** Characters of an image's names. A further name counts as the user's, and holds the image. */
+  /** The limit on an image's total name length. A name beyond it prevents the image's removal. */
   static final int MOST_NAME_CHARS = 16_000;
 
   static final Comparator<Image> OLDEST_FIRST = Comparator.comparingLong(image -> image.usedMillis);
 
-  /** A use after this time is saved at once, or a restart would take the image for unused. */
+  /** A use after this much idle time is saved at once, or a restart would see it as unused. */
   private static final long LONG_IDLE_MILLIS = 10_000;
 
   private final SortedMap<String, Image> byId = new TreeMap<>();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Who has which address of one attachable network, as far as this node knows. */
 record Addresses(Site site, NetworkRow row, Tenancy tenancy) {
-  /** The slice that the engine hands out, or will when it has the network. */
+  /** Returns the slice from which the engine assigns addresses, or will once it has the network. */
   Optional<Subnet> slice() {
     return tenancy.range().isPresent()
         ? tenancy.range().filter(Slices.here(site, row)::contains)
@@ -36,7 +36,7 @@ record Addresses(Site site, NetworkRow row, Tenancy tenancy) {
     return row.pools().map(pools -> pools.hasHost(number)).orElse(subnet.hasHost(number));
   }
 
-  /** Whether it lies in a slice of this machine, recalled or not. */
+  /** Whether the address lies in a slice of this machine, even one that the leader recalled. */
   boolean isInSlice(String ip) {
     return Slices.here(site, row).stream().anyMatch(slice -> slice.contains(Ipv4.number(ip)));
   }

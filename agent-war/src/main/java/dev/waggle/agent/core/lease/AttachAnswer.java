@@ -4,18 +4,10 @@ import java.util.Optional;
 
 /** The answer to a container that wants to join a network. */
 public sealed interface AttachAnswer {
-  /**
-   * It may join.
-   *
-   * @param ip empty if the engine is to choose
-   */
+  /** The container may join. {@code ip} is empty if the engine chooses the address. */
   record Granted(Optional<String> ip) implements AttachAnswer {}
 
-  /**
-   * It may not.
-   *
-   * @param status of HTTP
-   */
+  /** The container may not join. {@code status} is the HTTP status for the client. */
   record Refused(int status, String message) implements AttachAnswer {}
 
   /** The leader has yet to answer. */

@@ -19,19 +19,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The addresses that a node needs: those of its containers, and of the tickets for containers on
- * their way. The engine is the only record, so a crash loses nothing. Not thread-safe.
+ * Tracks the addresses that a node's standalone containers use, and the tickets of pending
+ * attachments. The engine is the source of truth, so a crash loses nothing. Not thread-safe.
  */
 public final class LeaseBook {
-  /** A ticket whose end the gate never tells lasts longer than the gate waits for an engine. */
+  /** The expiry of a ticket that the gate never completes. Exceeds the gate's engine timeout. */
   static final long TICKET_MILLIS = 11 * 60_000;
 
   private final Map<String, Ticket> tickets = new LinkedHashMap<>();
   private final Set<String> done = new HashSet<>();
 
-  /**
-   * Addresses that stopped containers have let go until their next start; the table may show them.
-   */
+  /** Addresses that stopped containers gave up until their next start. The table may lag. */
   private final Set<MemberRow.Address> yielded = new HashSet<>();
 
   private Map<NetworkId, Tenancy> found = Map.of();
@@ -42,15 +40,13 @@ public final class LeaseBook {
     return site.table().networks().stream().filter(NetworkRow::attachable).toList();
   }
 
-  /**
-   * @param id random
-   */
+  /** Opens a ticket for an attachment. {@code id} must be random. */
   public void open(String id, Attach attach, long nowMillis) {
     tickets.put(id, new Ticket(id, attach, nowMillis));
   }
 
   /**
-   * Asked again while it says {@link AttachAnswer.Waiting}.
+   * Decides a ticket. Call it again while it returns {@link AttachAnswer.Waiting}.
    *
    * @param led whether the node has a session, and the site is from a leader
    */
@@ -84,14 +80,14 @@ public final class LeaseBook {
     return admission;
   }
 
-  /** The engine has the container, or has refused it. */
+  /** Completes a ticket: the engine has attached the container, or has refused it. */
   public void done(String id) {
     if (tickets.containsKey(id)) {
       done.add(id);
     }
   }
 
-  /** The tickets that a list ends which begins now. */
+  /** Returns the completed and expired tickets. A container listing that starts now ends them. */
   public Set<String> ending(long nowMillis) {
     return tickets.entrySet().stream()
         .filter(
@@ -103,9 +99,9 @@ public final class LeaseBook {
   }
 
   /**
-   * Takes the engine's list.
+   * Applies a container listing from the engine.
    *
-   * @param ended what {@link #ending} said before the engine was asked
+   * @param ended the result of {@link #ending} from before the listing started
    */
   public void listed(Map<NetworkId, Tenancy> tenancies, Set<String> ended) {
     found = Map.copyOf(tenancies);
@@ -120,7 +116,7 @@ public final class LeaseBook {
     return tickets.values().stream().map(Ticket::network).collect(Collectors.toSet());
   }
 
-  /** Whether the last list says all that the next would, unless a network is set up. */
+  /** Whether there is no ticket, network or container, so that the engine need not be polled. */
   public boolean isEmpty() {
     return tickets.isEmpty() && found.values().stream().allMatch(Tenancy.NONE::equals);
   }
@@ -130,7 +126,8 @@ public final class LeaseBook {
   }
 
   /**
-   * What the node reports; empty until the engine has been asked about all networks.
+   * Returns the claims for the node's report; empty until the engine has been asked about all
+   * networks.
    *
    * @param site from a leader, with its idle networks: an older one may lack a network
    * @param stored the site that a restart would begin with
@@ -199,7 +196,7 @@ public final class LeaseBook {
             && stored.stream()
                 .flatMap(old -> old.table().networks().stream())
                 .anyMatch(old -> old.id().equals(row.id()) && old.isRecalledFrom(site.self()));
-    // The engine may be creating the network of a busy node just now, by an earlier table.
+    // Unless the network is idle, the engine may be creating it right now, from an older table.
     Optional<Subnet> range = network.tenancy().range();
     boolean isUnused = range.isPresent() ? !range.equals(slice) : site.idle().contains(row.id());
     return isRecalled

@@ -8,16 +8,16 @@ import dev.waggle.protocol.network.NetworkRow;
 import java.util.List;
 import java.util.Optional;
 
-/** The slices of a network that belong to the nodes of this machine. */
+/** A slice is the part of a subnet reserved for one node. Finds those of this machine's nodes. */
 public final class Slices {
   private Slices() {}
 
-  /** All of them, recalled or not. */
+  /** Returns all slices of this machine, including those that the leader has recalled. */
   public static List<Subnet> here(Site site, NetworkRow row) {
     return Machine.nodes(site).stream().flatMap(node -> of(node, row).stream()).toList();
   }
 
-  /** The one that a new network of the engine may get. */
+  /** Returns a slice that is not recalled, as the IP range for a new engine network. */
   public static Optional<Subnet> toBegin(Site site, NetworkRow row) {
     return Machine.nodes(site).stream()
         .filter(node -> !row.isRecalledFrom(node))

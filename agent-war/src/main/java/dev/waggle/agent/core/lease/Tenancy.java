@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What the engine has on one attachable network.
+ * The engine's address use on one attachable network.
  *
- * @param range the addresses that it hands out by itself; empty while it has no such network
- * @param tenants its standalone containers there, running or not
+ * @param range the addresses that the engine assigns itself; empty while it lacks the network
+ * @param tenants the standalone containers on the network, running or not
  */
 public record Tenancy(Optional<Subnet> range, List<Tenant> tenants) {
   public static final Tenancy NONE = new Tenancy(Optional.empty(), List.of());
@@ -20,12 +20,12 @@ public record Tenancy(Optional<Subnet> range, List<Tenant> tenants) {
   }
 
   /**
-   * One container.
+   * One standalone container.
    *
    * @param fixed the address that it gets at each start; empty if the engine chooses
    * @param current its address while it runs
-   * @param manual whether it is known to have no restart policy, by which the engine would start it
-   *     past the gate
+   * @param manual whether it is known to have no restart policy. A restart by the engine would
+   *     bypass the gate.
    */
   public record Tenant(
       Optional<String> fixed, Optional<String> current, State state, boolean manual) {
@@ -34,10 +34,9 @@ public record Tenancy(Optional<Subnet> range, List<Tenant> tenants) {
     }
   }
 
-  /** Where a container stands. */
   public enum State {
     CREATED,
-    /** It runs, is paused or is being restarted. */
+    /** Running, paused or restarting. */
     ACTIVE,
     EXITED
   }

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 /** The port that lists the runtime's standalone containers. Calls block. */
 @FunctionalInterface
 public interface Tenants {
-  /** Of a runtime that runs only tasks. */
+  /** For a runtime that runs only tasks. */
   Tenants NONE =
       rows -> rows.stream().collect(Collectors.toMap(NetworkRow::id, row -> Tenancy.NONE));
 
   /**
-   * An entry for each of these networks.
+   * Returns the address use of each of these networks.
    *
    * @throws dev.waggle.agent.core.network.NetworkFailure if the runtime does not answer
    */

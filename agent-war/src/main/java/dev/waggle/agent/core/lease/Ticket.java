@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * One container on its way to a network. It holds the address until the engine lists the container.
+ * A container's pending attachment. It holds the address until the engine lists the container.
  *
  * <pre>
  * waiting → granted   by a lease, by this machine's slice, or because the machine has the address
@@ -20,13 +20,13 @@ import java.util.OptionalLong;
  * </pre>
  */
 final class Ticket {
-  /** How long the leader may take. */
+  /** The timeout for the leader's answer. */
   static final long ANSWER_MILLIS = 5_000;
 
-  /** After a refusal other nodes check their engines, and return what they do not need. */
+  /** The extra wait after a refusal, in which other nodes may release unused addresses. */
   static final long RETURN_MILLIS = 4_000;
 
-  /** From so many idle containers on, as a cron job leaves them, a create takes no lease. */
+  /** With this many stopped containers, as a cron job leaves them, a create takes no lease. */
   static final int MOST_ABANDONED = 16;
 
   private final String id;
@@ -37,7 +37,7 @@ final class Ticket {
   private boolean asks;
 
   /**
-   * What a decision rests on beside the network.
+   * The inputs of a decision other than the network.
    *
    * @param led whether the node has a session, and the table of that leader
    * @param firm whether a container or another ticket has the wanted address already
@@ -85,7 +85,7 @@ final class Ticket {
     if (attach.step() == Step.START && network.tenancy().isContested(ip)) {
       return refused(409, network, "Address already in use: a container of this node has " + ip);
     }
-    // A lease that nothing here uses may have ended in a report that is on its way.
+    // An unused lease is not trusted: a report that releases it may be in flight.
     if (network.slice().filter(slice -> slice.contains(Ipv4.number(ip))).isPresent()
         || (now.firm()
             && (network.isInSlice(ip) || network.leases().anyMatch(one -> network.has(one, ip))))) {
@@ -156,7 +156,7 @@ final class Ticket {
     return openedMillis;
   }
 
-  /** The address that it was given. */
+  /** Returns the granted address, if any. */
   Optional<String> held() {
     return granted.flatMap(Granted::ip);
   }

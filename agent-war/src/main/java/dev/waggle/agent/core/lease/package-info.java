@@ -1,3 +1,3 @@
-/** The addresses of a node's standalone containers: what it asks of the leader, and gives out. */
+/** Leases addresses from the leader, and assigns them to this node's standalone containers. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.lease;

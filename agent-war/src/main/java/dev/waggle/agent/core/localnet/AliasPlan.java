@@ -14,15 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Decides which containers must be connected anew, so that names lead to the tasks that serve. */
+/** Decides which containers to reconnect, so that service names resolve to serving tasks. */
 public final class AliasPlan {
   private AliasPlan() {}
 
   /**
-   * For all tasks of the machine. Those that get aliases come first, so that a name never leads
-   * nowhere.
+   * Plans for all tasks of the machine. Aliases are added first, so that a name always resolves.
    *
-   * @param running by task id
+   * @param running the running containers, by task id
    */
   public static List<Reconnect> steps(Site site, Map<String, Connected> running) {
     List<Reconnect> steps = new ArrayList<>();
@@ -53,7 +52,7 @@ public final class AliasPlan {
     List<String> names = names(site, task, network);
     boolean serves = task.duty() == Duty.SERVING;
     List<String> held = seen.aliases().get(network.id());
-    // The engine would close the container's ports, and open others for those that it chose.
+    // A reconnect would close the container's host ports, and change the ephemeral ones.
     boolean leftAlone = names.isEmpty() || task.duty() == Duty.COMING || seen.hasHostPorts();
     if (held != null && (leftAlone || ServiceAliases.areAmong(held) == serves)) {
       return Optional.empty();
@@ -62,7 +61,7 @@ public final class AliasPlan {
         new Reconnect(task, seen.container(), network, ip.get(), serves ? names : List.of()));
   }
 
-  /** None on ingress, and none once the service is removed. */
+  /** Returns the task's aliases: none on ingress, and none once the service is removed. */
   private static List<String> names(Site site, MemberRow task, NetworkRow network) {
     return site.table().services().stream()
         .filter(service -> !network.ingress() && task.service().equals(Optional.of(service.id())))

@@ -16,17 +16,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Where one published port leads.
+ * The targets of one published port.
  *
- * @param service its name
+ * @param service the service's name
  * @param targets the tasks that take new clients
- * @param hasTasks whether any task has the port, serving or not: then it is worth a client's wait
+ * @param hasTasks whether any task has the port, serving or not; if so, clients wait for one
  */
 public record Forwarding(String service, List<Target> targets, boolean hasTasks) {
-  /** Of a port that is not published any more. */
+  /** For a port that is no longer published. */
   public static final Forwarding NOWHERE = new Forwarding("", List.of(), false);
 
-  /** What a node listens on for a swarm. */
+  /** The listening address of one of a swarm's published ports. */
   public record Entrance(ClusterId swarm, PortProtocol protocol, String address, int port) {
     @Override
     public String toString() {
@@ -40,7 +40,7 @@ public record Forwarding(String service, List<Target> targets, boolean hasTasks)
   /**
    * All ports that can be forwarded. A swarm on loopback opens them there only.
    *
-   * @param admitted ids of the tasks that are through with connecting to their networks
+   * @param admitted ids of the tasks that have finished connecting to their networks
    */
   public static Map<Entrance, Forwarding> of(
       Site site, List<NetworkId> ingress, Set<String> admitted) {

@@ -9,12 +9,12 @@ import dev.waggle.protocol.network.NetworkTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The messages about what a swarm asks for and local mode cannot provide. */
+/** Warnings about features that the swarm uses and local network mode lacks. */
 public final class LocalLimits {
   private LocalLimits() {}
 
   /**
-   * One line for each limit that the site meets.
+   * Returns one warning for each limit that applies.
    *
    * @param engineApart whether the engine's networks are out of this node's reach
    */
@@ -48,10 +48,10 @@ public final class LocalLimits {
   }
 
   /**
-   * For a port that cannot be opened.
+   * Returns the warning for a port that cannot be opened.
    *
    * @param inUse whether another socket has it
-   * @param why the system's words
+   * @param why the operating system's error message
    */
   public static String closed(
       Forwarding.Entrance entrance, String service, boolean inUse, String why) {

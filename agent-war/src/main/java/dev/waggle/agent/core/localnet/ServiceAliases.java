@@ -10,7 +10,7 @@ public final class ServiceAliases {
   private ServiceAliases() {}
 
   /**
-   * @param aliases those that the user gave the service on one network
+   * @param aliases the service's aliases on one network, from its spec
    */
   public static List<String> of(String service, List<String> aliases) {
     return Stream.concat(Stream.of(service), aliases.stream())
@@ -19,7 +19,7 @@ public final class ServiceAliases {
         .toList();
   }
 
-  /** Whether a container has them. The engine adds others by itself: host name and short id. */
+  /** Whether the list has service aliases, not just the engine's own host name and short id. */
   static boolean areAmong(List<String> aliases) {
     return aliases.stream().anyMatch(name -> aliases.contains(TASKS + name));
   }

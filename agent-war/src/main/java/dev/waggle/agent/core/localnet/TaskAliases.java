@@ -21,18 +21,18 @@ public interface TaskAliases {
    */
   record Connected(String container, boolean hasHostPorts, Map<NetworkId, List<String>> aliases) {}
 
-  /** A container is to be on a network with this address and these aliases. */
+  /** A request to connect a container to a network with this address and these aliases. */
   record Reconnect(
       MemberRow task, String container, NetworkRow network, String ip, List<String> aliases) {}
 
-  /** By the ids of those tasks that run. */
+  /** Returns the connections of the tasks that are running, by task id. */
   Map<String, Connected> connections(List<MemberRow> tasks);
 
   /**
-   * An engine cannot change aliases in place, so the container is off the network for a moment. Its
-   * connections live on.
+   * Disconnects and reconnects the container, because an engine cannot change aliases in place.
+   * Open connections survive.
    *
-   * @return the engine's words if it refuses
+   * @return the engine's error if it refuses
    */
   Optional<String> reconnect(Reconnect step);
 }

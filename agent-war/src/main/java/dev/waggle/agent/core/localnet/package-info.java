@@ -1,5 +1,3 @@
-/**
- * Decides the local mode of networks, in which all nodes share one engine and need no privilege.
- */
+/** The logic of local network mode, in which all nodes share one engine and need no privileges. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.localnet;

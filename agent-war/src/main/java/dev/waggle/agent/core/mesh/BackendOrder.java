@@ -13,14 +13,14 @@ import java.util.Map;
  * kernel's map, so in a large service a task keeps its position while others come and go.
  */
 final class BackendOrder {
-  /** Up to so many tasks are put in order anew. */
+  /** Services with at most this many tasks are simply sorted again. */
   static final int FEW = 64;
 
   private BackendOrder() {}
 
   /**
-   * @param machine its number: else the first connection of each machine would go to the same task
-   * @throws IllegalArgumentException if a task goes that is not there
+   * @param machine rotates the order, so that machines do not all start with the same task
+   * @throws IllegalArgumentException if a removed task is not in the list
    */
   static <T> List<T> changed(
       List<T> held, CollectionDiff<T> change, Comparator<T> order, int machine) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Round-robin for many services with one map: a service's chain only counts, and leaves the number
- * in the packet's priority. The time to load a map for each service grows with their square.
+ * Round-robin for all services with one nftables map. A service's chain only counts, and stores the
+ * number in the packet's priority. One map per service would take quadratic time to load.
  */
 final class Balancer {
   private final RuleTable ip;
@@ -17,7 +17,7 @@ final class Balancer {
   private final Map<String, TaskElements.Tasks> services = new HashMap<>();
 
   /**
-   * What tells services apart, and what they are translated to.
+   * How a packet's service is identified, and how its destination is translated.
    *
    * @param name of the map
    * @param key the expression for a service
@@ -55,14 +55,12 @@ final class Balancer {
     String translate =
         "%s %s . meta priority map @%s".formatted(kind.translation(), kind.key(), kind.name());
     longLived.ifPresent(rule -> ip.rules(pick, rule));
-    // A packet may count under the old rules and look up under the new ones. If it went on
-    // untranslated, so would all of its connection.
+    // A packet may get its number under the old rules and look it up under the new. So fall back to
+    // target 0, then drop: one untranslated packet would break its whole connection.
     ip.rules(pick, translate, "meta priority set 0:0", translate, "drop");
   }
 
-  /**
-   * Ends a chain with the choice among the targets of a service, of which there is at least one.
-   */
+  /** Ends the chain with the round-robin choice among a service's targets, at least one. */
   <T> void add(String chain, String service, List<T> choices, Function<T, String> target) {
     ip.rules(chain, "meta priority set numgen inc mod " + choices.size() + " goto " + pick);
     services.put(

@@ -27,7 +27,7 @@ final class DataPathRules {
   private final MeshPlan plan;
   private final RuleTable ip;
 
-  /** That of the machines' family. Inside the tunnel all is IPv4. */
+  /** The table for the address family of the data path. Inside the tunnel all is IPv4. */
   private final RuleTable outer;
 
   DataPathRules(MeshPlan plan, RuleTable ip, RuleTable outer) {
@@ -44,7 +44,7 @@ final class DataPathRules {
     }
     ip.object("counter " + TunnelIntake.ARRIVED + " { }");
     ip.object("counter " + TunnelIntake.PASSED + " { }");
-    // This also takes off the marks that would route the datagram as they routed the frame.
+    // This also clears the frame's routing marks, which must not apply to the outer datagram.
     bridge.rules("wrap", "oifname " + ANY_VXLAN + " meta mark set " + Marks.FRAME);
     byPort(false).forEach(this::plain);
     byPort(true).forEach(this::encrypted);
@@ -96,7 +96,7 @@ final class DataPathRules {
   }
 
   /**
-   * What leaves this machine for a VXLAN port. A user of the host could build frames, too.
+   * Filters outgoing VXLAN datagrams, because any user of the host could forge them.
    *
    * @param ours matches a frame of one of this machine's networks
    * @param any matches each datagram

@@ -21,12 +21,12 @@ import java.util.stream.Collectors;
 
 /**
  * The part of a plan that grows with the members: neighbours, and the tasks of each load balancer.
- * Immutable. The next one takes out what the members that went had brought, and adds the rest.
+ * Immutable. {@link #next} updates it incrementally from the added and removed members.
  */
 public final class Endpoints {
   private static final Comparator<MemberRow> BY_ID = Comparator.comparing(MemberRow::id);
 
-  /** Of two with one address the last counts: a machine before a member. */
+  /** Among neighbours with the same address the last wins, so a machine beats a member. */
   private static final Comparator<Neighbour> NEIGHBOURS =
       Comparator.comparing(Neighbour::ip)
           .thenComparing(Neighbour::network)
@@ -55,7 +55,7 @@ public final class Endpoints {
   /** The tasks of a service on a network, or behind a port. */
   private record Pool<K>(ServiceId service, K at) {}
 
-  /** What goes and comes with a change of members. */
+  /** The neighbours and load balancer entries that a change of members adds and removes. */
   private static final class Changes {
     private final CollectionDiff<Neighbour> neighbours = new CollectionDiff<>();
     private final Map<Pool<NetworkId>, CollectionDiff<String>> targets = new HashMap<>();
@@ -79,7 +79,7 @@ public final class Endpoints {
     }
   }
 
-  /** Without members. */
+  /** Creates the endpoints of a layout without members. */
   private Endpoints(Layout layout) {
     List<Neighbour> fixed = layout.fixedNeighbours();
     this.layout = layout;
@@ -125,7 +125,7 @@ public final class Endpoints {
     return new Endpoints(new Endpoints(layout), layout, site.table().members());
   }
 
-  /** The same as {@link #of}, but for the order of the {@link BackendOrder} in large services. */
+  /** Incremental {@link #of}. Only the {@link BackendOrder} of large services may differ. */
   Endpoints next(Site site) {
     Layout next = layout.isOf(site) ? layout : new Layout(site);
     return next.machines().here().number() == layout.machines().here().number()
@@ -142,7 +142,7 @@ public final class Endpoints {
     return own;
   }
 
-  /** All addresses on other machines; those that are equal share a shard. */
+  /** Returns all addresses on other machines. Neighbours with the same IP share a shard. */
   Bag<Neighbour> neighbours() {
     return neighbours;
   }

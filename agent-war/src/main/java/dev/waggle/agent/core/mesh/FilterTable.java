@@ -40,7 +40,7 @@ record FilterTable(List<String> found) {
         : rules(chain).toList().lastIndexOf(ours.get(ours.size() - 1)) + 1 - ours.size();
   }
 
-  /** How many rules come before one that refuses everything, which stands for the policy. */
+  /** Returns the index of the first unconditional drop or reject, which acts as the policy. */
   int beforePolicy(List<String> rules, int from) {
     int count = from;
     while (count < rules.size() && target(rules.get(count)).filter(this::refuses).isEmpty()) {
@@ -49,7 +49,7 @@ record FilterTable(List<String> found) {
     return count;
   }
 
-  /** Whether it is a refusal or a chain that ends in one. The kernel allows no loop of jumps. */
+  /** Whether the target is DROP, REJECT or a chain that ends in one. Jumps cannot form a loop. */
   private boolean refuses(String target) {
     return List.of("DROP", "REJECT").contains(target)
         || rules(target)
@@ -58,21 +58,21 @@ record FilterTable(List<String> found) {
             .anyMatch(this::refuses);
   }
 
-  /** Empty if the rule has a condition. */
+  /** Returns the target of an unconditional rule; empty if the rule has a condition. */
   private static Optional<String> target(String line) {
     return Optional.of(UNCONDITIONAL.matcher(line))
         .filter(Matcher::matches)
         .map(rule -> rule.group(1));
   }
 
-  /** Makes these our only rules of a chain, behind so many foreign ones. */
+  /** Returns commands that make these our only rules, after {@code behind} foreign ones. */
   List<String> place(String chain, int behind, List<String> rules) {
     List<String> wanted = new ArrayList<>(foreign(chain));
     wanted.addAll(behind, rules);
     return arrange(chain, wanted);
   }
 
-  /** Puts our rules where they stand in the wanted chain. */
+  /** Returns commands that move our rules to their positions in {@code wanted}. */
   List<String> arrange(String chain, List<String> wanted) {
     if (wanted.equals(rules(chain).toList())) {
       return List.of();
@@ -82,7 +82,7 @@ record FilterTable(List<String> found) {
     for (int i = 0; i < wanted.size(); i++) {
       String rule = wanted.get(i);
       if (isOurs(rule)) {
-        // A number may be out of date when it is used: it is the last resort.
+        // Append if possible, because a rule number may be stale by the time it is used.
         boolean last = wanted.stream().skip(i).allMatch(FilterTable::isOurs);
         commands.add(last ? rule : "-I " + chain + " " + (i + 1) + " " + rule.split(" ", 3)[2]);
       }

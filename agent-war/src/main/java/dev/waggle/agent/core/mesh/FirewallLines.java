@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The rules of iptables that let the mesh through. They must beat the engine's isolation of bridges
- * and a policy DROP, but never {@code DOCKER-USER}. The engine reorders its jumps, so those in its
- * own chains only return. Those that accept are in {@code FORWARD}, where the engine inserts at the
- * head.
+ * The rules of iptables that let the mesh through. They must override the engine's isolation of
+ * bridges and a policy DROP, but never {@code DOCKER-USER}. The engine reorders its jumps, so our
+ * rules in its chains only RETURN. Our ACCEPT rules are in {@code FORWARD}, where the engine
+ * inserts at the head.
  *
- * <p>{@code nft list ruleset} translates them, and must be able to load that. It keeps only one of
- * conntrack's state and status in a match, and reads a port only after a protocol.
+ * <p>{@code nft list ruleset} translates the rules, and its output must load again. nft keeps only
+ * one of conntrack's state and status in a match, and reads a port only after a protocol.
  *
  * @param found the table {@code filter}, as {@code iptables -S} prints it
  */
@@ -27,7 +27,7 @@ public record FirewallLines(List<String> found) {
   private static final String USER = "DOCKER-USER";
   private static final String TO_USER = "-A FORWARD -j " + USER;
 
-  /** Each engine has some of them. It empties them when it starts. */
+  /** The engine's chains. Each version has some of them, and flushes them when it starts. */
   private static final List<String> ENGINE =
       List.of("DOCKER-FORWARD", "DOCKER-ISOLATION-STAGE-1", "DOCKER-ISOLATION-STAGE-2");
 
@@ -61,7 +61,7 @@ public record FirewallLines(List<String> found) {
     return found.contains("-P FORWARD DROP");
   }
 
-  /** Whether nobody has said what the host may forward. */
+  /** Whether FORWARD has neither a DROP policy nor any foreign rule. */
   public boolean forwardsAll() {
     return !dropsByPolicy() && table().foreign(FORWARD).isEmpty();
   }
@@ -75,7 +75,7 @@ public record FirewallLines(List<String> found) {
     return keep(projects, FOR_HOST);
   }
 
-  /** The same for {@code ip6tables}, where containers need neighbour discovery of their host. */
+  /** Returns the commands for {@code ip6tables}. They also allow neighbour discovery. */
   public List<String> keepIpv6(List<String> projects) {
     String icmp = FROM_BRIDGES + " -p ipv6-icmp -m icmp6 --icmpv6-type ";
     return keep(projects, List.of(icmp + 135, icmp + 136));
@@ -89,7 +89,7 @@ public record FirewallLines(List<String> found) {
       commands.addAll(table().place(chain, 0, lines(chain, CROSSING, "RETURN")));
     }
     commands.addAll(forward(projects));
-    // Under Docker no such packet meets INPUT. Still, what the operator inserts later stays ahead.
+    // In Docker these packets bypass INPUT. Still, rules that the operator inserts stay ahead.
     List<String> accepted = lines(INPUT, input, "ACCEPT");
     if (!table().ours(INPUT).equals(accepted)) {
       commands.addAll(table().place(INPUT, table().aheadOfOurs(INPUT), accepted));
@@ -112,11 +112,11 @@ public record FirewallLines(List<String> found) {
     List<String> wanted = new ArrayList<>(table().foreign(FORWARD));
     int user = wanted.indexOf(TO_USER);
     if (user > 0 && wanted.subList(0, user).stream().anyMatch(FirewallLines::entersEngine)) {
-      // An engine leaves it so after a reload of firewalld, and then accepts host ports first.
+      // A firewalld reload leaves DOCKER-USER behind the engine's chains, so host ports skip it.
       wanted.add(0, wanted.remove(user));
       commands.addAll(List.of(deletion(TO_USER), "-I FORWARD 1 -j " + USER));
     }
-    // Of a jump that a script has repeated, the first counts.
+    // If a script has duplicated a jump, the first one counts.
     int behindJumps =
         wanted.stream()
             .filter(rule -> entersEngine(rule) || entersUser(rule))
@@ -160,7 +160,7 @@ public record FirewallLines(List<String> found) {
     return rules;
   }
 
-  /** Rules that the operator has saved and loaded know no newer network, nor its isolation. */
+  /** Isolates the engine's bridges itself: a restored ruleset lacks rules for newer networks. */
   private List<String> fromTasks(List<String> projects) {
     List<String> isolated =
         projects.stream()

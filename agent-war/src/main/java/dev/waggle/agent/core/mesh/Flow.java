@@ -4,13 +4,13 @@ import dev.waggle.model.net.Ipv6Pool;
 import java.util.List;
 
 /**
- * Flows that the kernel tracks.
+ * A group of conntrack entries.
  *
- * @param asked the address that their senders use
- * @param answering the one that it is translated to
+ * @param asked the original destination address
+ * @param answering the destination after DNAT
  */
 public record Flow(String asked, int port, String answering) {
-  /** With the addresses by which a plan knows those of these pools. */
+  /** Maps the IPv6 addresses of these pools to the paired IPv4 addresses that a plan uses. */
   Flow inIpv4(List<Ipv6Pool> pools) {
     return new Flow(asIpv4(asked, pools), port, asIpv4(answering, pools));
   }

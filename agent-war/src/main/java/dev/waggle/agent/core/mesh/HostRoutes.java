@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * The host's addresses and routes on the bridges: as they should be, or as they were found. An
- * overlay's subnet is in no table that the host's own traffic uses, so it hides no machine.
+ * overlay's subnet is in no table that the host's own traffic uses, so it shadows no real host.
  *
  * @param addresses each with its prefix length
  */
@@ -21,15 +21,15 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
   public static final String OVERLAYS = "188";
 
   /**
-   * The table behind the host's own. The kernel needs some route to a container before a rule can
-   * mark the packet, also on a host without a default route.
+   * A fallback table of dead-end routes. The kernel needs some route to a container before a rule
+   * can mark the packet, also on a host without a default route.
    */
   public static final String DEAD_ENDS = "189";
 
   private static final String NOBODY = "169.254.187.254";
 
   /**
-   * A route of this product.
+   * A route that Waggle manages.
    *
    * @param local whether the host answers for the address, without owning it
    */
@@ -42,7 +42,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
     }
   }
 
-  /** What must be there before the rules and the resolvers. */
+  /** Returns the addresses and routes that must exist before the rules and the resolvers. */
   public static HostRoutes ofNetworks(MeshPlan plan) {
     Set<At> addresses = new HashSet<>();
     Set<Route> routes = new HashSet<>();
@@ -57,7 +57,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
     return new HostRoutes(addresses, routes);
   }
 
-  /** All that a plan needs: the host also answers ARP for the virtual addresses. */
+  /** Also includes the local routes that make the host answer ARP for virtual addresses. */
   public static HostRoutes of(MeshPlan plan) {
     HostRoutes all = ofNetworks(plan);
     plan.answered()
@@ -85,7 +85,7 @@ public record HostRoutes(Set<At> addresses, Set<Route> routes) {
         .toList();
   }
 
-  /** This and the other together. */
+  /** Returns the union. */
   public HostRoutes and(HostRoutes other) {
     HostRoutes both = new HostRoutes(new HashSet<>(addresses), new HashSet<>(routes));
     both.addresses.addAll(other.addresses);

@@ -30,7 +30,7 @@ final class HostRules {
   }
 
   /**
-   * The host as the gateway: it answers ARP for that address, and its own requests name it.
+   * Makes the host the gateway: it answers ARP for that address, and sends ARP requests from it.
    *
    * @param source the address from which a UDP server of the host replies to a container
    */
@@ -69,8 +69,8 @@ final class HostRules {
   }
 
   /**
-   * The two connections that the host opens itself: {@code docker-proxy} to a container with a host
-   * port, and the {@link PeerChecks}.
+   * Allows the two connections that the host opens itself: {@code docker-proxy} to a container with
+   * a host port, and the {@link PeerChecks}.
    */
   void ownConnections(List<Audit.Proxied> proxied) {
     Consumer<String> targets = ip.set("proxied", "type ipv4_addr . inet_proto . inet_service");
@@ -84,8 +84,8 @@ final class HostRules {
         untranslated + "meta skuid 0 ip daddr . meta l4proto . th dport @proxied " + allow,
         untranslated + "ip saddr " + HOST + " ip daddr @peers " + allow,
         "ct direction original " + Marks.has(Marks.HOST) + " " + ENTER);
-    // A socket that is bound to a bridge needs no route. Not reject: docker-proxy may be a moment
-    // ahead of the node, and its next SYN passes.
+    // A socket that is bound to a bridge needs no route. Drop, not reject: docker-proxy may connect
+    // just before its rule exists, and its next SYN then passes.
     ip.rules(
         "leave",
         "oifname @bridges ct state new ct status & dnat == 0 " + Marks.lacks(Marks.HOST) + " drop");
@@ -97,10 +97,10 @@ final class HostRules {
     ip.rules("post", own + AS_GATEWAY);
   }
 
-  /** A published port at 127.0.0.1, without {@code route_localnet}, which would open loopback. */
+  /** Serves published ports on 127.0.0.1 without {@code route_localnet}, which exposes loopback. */
   void loopback(boolean engineLacksProxy) {
     if (engineLacksProxy) {
-      // It translates host ports at 127.0.0.1 itself, and that is routed before it could be marked.
+      // Such an engine DNATs host ports on 127.0.0.1 itself, so the mark must be set earlier.
       ip.rules("firstout", "ip daddr 127.0.0.0/8 " + ENTER);
     }
     ip.rules(
@@ -110,7 +110,7 @@ final class HostRules {
     ip.rules("first", "iifname " + ANY_BRIDGE + " ip daddr 127.0.0.0/8 drop");
   }
 
-  /** What a container may send to its host. Names and virtual addresses are decided before. */
+  /** Filters what containers send to their host. DNS and virtual addresses are handled earlier. */
   void input(RuleTable ip6) {
     for (NetworkRow network : plan.networks()) {
       // The reverse path filter of a bridge is loose. A machine has one address for all of ingress.
@@ -131,8 +131,8 @@ final class HostRules {
   }
 
   /**
-   * Under Docker the operator's NAT rules apply to what leaves an overlay, and never see what stays
-   * inside. The first translation counts, also one that changes nothing. Call it after all others.
+   * As in Docker, the operator's NAT rules must see only traffic that leaves an overlay. So traffic
+   * inside gets an identity NAT, because the first translation wins. Call it after all other rules.
    */
   void besideOtherNat() {
     // Only an IPv4 subnet may hold an address of the host, and some kernels have no fib for IPv6.

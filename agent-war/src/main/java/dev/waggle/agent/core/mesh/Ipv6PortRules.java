@@ -14,7 +14,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Published ports where ingress has IPv6: as with {@link PortRules}, the task sees its client. A
- * client that would have to be hidden is left to the port's proxy, and arrives by IPv4.
+ * client that would need source NAT is left to the port's proxy, and arrives by IPv4.
  */
 final class Ipv6PortRules {
   static final String COPY = "fib daddr type local dup to " + Ipv6Routes.ASKED_MACHINE;
@@ -32,7 +32,7 @@ final class Ipv6PortRules {
   }
 
   /**
-   * @param hasModules without them all clients of this machine are left to the proxies
+   * @param hasModules whether the kernel has the nft modules; if not, the proxies serve all
    */
   void write(RuleTable bridge, boolean hasModules) {
     if (ingress.isEmpty()) {
@@ -46,8 +46,8 @@ final class Ipv6PortRules {
       return;
     }
     ports();
-    // The client may be this machine, whose IPv6 addresses the asked one does not know. No route
-    // leads away from an own address, but a copy can be sent.
+    // The client may be this machine, whose IPv6 addresses the entry machine does not know. A reply
+    // to a local address cannot be routed away, but a copy of it can be sent.
     ip6.rules(
         "steer",
         "meta mark & 0xffff0000 == %s iifname @bridges %s drop".formatted(Marks.ASKED, COPY));
@@ -83,7 +83,7 @@ final class Ipv6PortRules {
             + " iifname != @engine ip6 saddr != fe80::/10 fib daddr type local meta l4proto . th dport vmap @ports");
   }
 
-  /** A server of UDP answers from its address on the network of its default route. */
+  /** Fixes the source of UDP replies, which a server sends from its default route's address. */
   private void answersByUdp() {
     BiConsumer<String, String> answers =
         ip6.map("answers", "type ipv6_addr . inet_service : ipv6_addr");

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The host's IPv6 addresses and routes on the bridges, in the words of {@code ip -6}: as they
+ * The host's IPv6 addresses and routes on the bridges, in the syntax of {@code ip -6}: as they
  * should be, or as they were found. An engine puts each subnet into the host's main table. So the
- * dead ends come before that, and as on IPv4 only a marked packet enters a network.
+ * dead-end table comes first, and as on IPv4 only a marked packet enters a network.
  */
 public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
   public static final Ipv6Routes NOTHING = new Ipv6Routes(Set.of(), Set.of());
 
-  /** An address of no machine (RFC 6666), whose route is the way back. */
+  /** A discard address (RFC 6666) that routes replies back to the client's entry machine. */
   static final String ASKED_MACHINE = "100::187";
 
   private static final String RETURN_HOP = "fe80::187:1";
@@ -58,7 +58,7 @@ public record Ipv6Routes(Set<String> addresses, Set<String> routes) {
         .formatted(to, via.isEmpty() ? "" : " via " + via, device, table, Wiring.ROUTES);
   }
 
-  /** The step that gives the way back its neighbour. It may be repeated. */
+  /** Returns the idempotent command that adds the neighbour entry of the return route. */
   public static Optional<String> returnHop(MeshPlan plan) {
     return wayBack(plan)
         .map(

@@ -12,14 +12,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * The IPv6 side of the networks that have one: the same load balancers and borders as on IPv4.
- * Unlike there, gateways and virtual addresses are addresses of the bridge ({@link Ipv6Routes}).
+ * The IPv6 rules of dual-stack networks, with the same load balancing and isolation as IPv4. Unlike
+ * in IPv4, gateways and virtual addresses are assigned to the bridge ({@link Ipv6Routes}).
  */
 final class Ipv6Rules {
   private static final String DISCOVERY =
       "icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } ip6 hoplimit 255";
 
-  /** Not only the state "new": some of ICMPv6 is never tracked. */
+  /** Matches unsolicited packets. State "new" would miss the ICMPv6 that is never tracked. */
   private static final String UNASKED = "ct state != { established, related } ";
 
   private final MeshPlan plan;
@@ -82,7 +82,7 @@ final class Ipv6Rules {
             .formatted(ANY_VXLAN, Machines.mac(plan.machines().here()), Marks.OVERLAY));
   }
 
-  /** What reaches the host's own programs. */
+  /** Filters traffic to the host's own programs. */
   private void input() {
     for (DualStack network : networks) {
       String device = quoted(network.bridge());

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** The machines and networks of a site, and what a member means among them. */
+/** A site's machines and networks. Derives each member's neighbours and load balancer entries. */
 final class Layout {
   private final NodeId self;
   private final List<NodeRow> nodes;
@@ -64,7 +64,7 @@ final class Layout {
     return Optional.ofNullable(networks.get(id));
   }
 
-  /** The members that may mean something else here than in the other layout. */
+  /** Matches the members whose derived entries may differ between the two layouts. */
   Predicate<MemberRow> moved(Layout other) {
     Set<NodeId> movedNodes =
         Stream.concat(nodes.stream(), other.nodes.stream())
@@ -84,22 +84,22 @@ final class Layout {
                     .anyMatch(at -> movedNetworks.contains(at.network())));
   }
 
-  /** All that this class reads of a task's node. */
+  /** Returns the fields of a node on which the derived entries depend. */
   private Optional<List<Object>> traits(NodeId node) {
     return machines
         .of(node)
         .map(it -> List.of(machines.isHere(node), it.address(), it.number(), it.otherAddresses()));
   }
 
-  /** All that this class reads of a task's network. */
+  /** Returns the fields of a network on which the derived entries depend. */
   private Optional<List<Object>> traits(NetworkId id) {
     return network(id).map(it -> List.of(it.gateway(), it.encrypted(), ingress.indexOf(it)));
   }
 
-  /** The neighbours that no member brings. */
+  /** Returns the neighbours that do not depend on any member. */
   List<Neighbour> fixedNeighbours() {
     List<Neighbour> all = new ArrayList<>();
-    // Before there is a guest: it needs no manager to be reached.
+    // Add whole slices up front, so a new standalone container is reachable without a manager.
     for (NetworkRow network : rows) {
       network
           .slices()
@@ -107,7 +107,7 @@ final class Layout {
               (node, slice) ->
                   addresses(slice).forEach(ip -> reach(network, ip, new NodeId(node), all)));
     }
-    // On each ingress network, wherever its address is: replies find it by its MAC address.
+    // Add each machine to every ingress network, because replies find it by its MAC address.
     if (machines.here().ingressAddress().isPresent()) {
       for (NetworkRow network : ingress) {
         for (NodeRow other : machines.others()) {
@@ -135,7 +135,7 @@ final class Layout {
     }
   }
 
-  /** With an address of another machine's slice a guest would take the packets of one there. */
+  /** Returns another machine's slice if a standalone container would steal an address from it. */
   Optional<String> foreignSlice(MemberRow member, NetworkRow network, String ip) {
     if (member.service().isPresent()) {
       return Optional.empty();
@@ -148,7 +148,7 @@ final class Layout {
         .findFirst();
   }
 
-  /** Tells the address by which a task takes connections on each network but ingress. */
+  /** Emits a serving task's address on each network except ingress. */
   void targets(MemberRow task, BiConsumer<NetworkId, String> to) {
     if (serves(task)) {
       task.addresses().stream()
@@ -160,7 +160,7 @@ final class Layout {
     }
   }
 
-  /** Tells the published ports whose connections a task takes. */
+  /** Emits a serving task's backend for each of its published ports. */
   void backends(MemberRow task, BiConsumer<HostPort, Backend> to) {
     Optional<String> ip =
         ingress.stream().flatMap(network -> task.addressOn(network.id()).stream()).findFirst();

@@ -30,7 +30,7 @@ public final class Machines {
   /** Addresses inside the tunnel: a range that no network routes. */
   static final Subnet TUNNEL = Subnet.of("198.19.0.0/16");
 
-  /** A machine that joined again leaves its former node behind. */
+  /** Prefers the current node of a machine that has rejoined and left its old node behind. */
   private static final Comparator<NodeRow> NEWER =
       Comparator.comparing(NodeRow::reachable).thenComparingInt(NodeRow::number);
 
@@ -78,7 +78,7 @@ public final class Machines {
     return others;
   }
 
-  /** The node that stands for the machine of this one. */
+  /** Returns the node that represents the given node's machine. */
   public Optional<NodeRow> of(NodeId node) {
     return Optional.ofNullable(ofNode.get(node));
   }
@@ -87,7 +87,7 @@ public final class Machines {
     return here.equals(ofNode.get(node));
   }
 
-  /** Of all bridges of a machine. It stays when another node of the machine takes them over. */
+  /** Returns the MAC of all of a machine's bridges. It is the same for all nodes there. */
   static String mac(NodeRow machine) {
     if (Ipv6.is(machine.address())) {
       long hash =
@@ -100,7 +100,7 @@ public final class Machines {
     return "02:57" + Ipv4.mac(machine.address()).substring("02:42".length());
   }
 
-  /** Its address inside the tunnel of encrypted networks. */
+  /** Returns the machine's address inside the tunnel of encrypted networks. */
   public static String tunnelAddress(NodeRow machine) {
     return Ipv4.text(TUNNEL.first() + machine.number());
   }

@@ -5,7 +5,7 @@ final class Marks {
   /** A connection that came in through another machine; the low half is that machine's number. */
   static final String ASKED = "0x80000000";
 
-  /** A connection whose task is to see this machine in place of the client. */
+  /** A connection that gets source NAT, so its task sees this machine instead of the client. */
   static final String HIDDEN = "0x40000000";
 
   /**

@@ -20,7 +20,7 @@ import java.util.function.Function;
  *
  * @param own the members on this machine
  * @param endpoints with all addresses on other machines: nothing is flooded or learned
- * @param troubles what the table asks for and cannot be
+ * @param troubles warnings about parts of the table that cannot be implemented
  */
 public record MeshPlan(
     Machines machines,
@@ -38,7 +38,7 @@ public record MeshPlan(
    */
   public record Neighbour(NetworkId network, String ip, String mac, String via) {}
 
-  /** A virtual address, and those of the tasks that take its connections in turn. */
+  /** A service's virtual IP, and the task addresses that it balances over. */
   public record Virtual(NetworkId network, String ip, List<String> targets) {}
 
   /** A network that has IPv6, too. */
@@ -50,7 +50,7 @@ public record MeshPlan(
 
   /** A port of the host. */
   public record HostPort(PortProtocol protocol, int number) {
-    /** In a set or map of nftables. */
+    /** Returns the port as a key of an nftables set or map. */
     String key() {
       return protocol.apiName() + " . " + number;
     }
@@ -68,10 +68,10 @@ public record MeshPlan(
   /**
    * A task behind a published port, by its address on ingress.
    *
-   * @param machine the address of its machine, which also has the other addresses
+   * @param machine the data path address of its machine; {@code otherAddresses} has the rest
    */
   public record Backend(String ip, int port, String machine, List<String> otherAddresses) {
-    /** A large service is searched for it. */
+    /** Hashes only the IP, to keep searches in a large service cheap. */
     @Override
     public int hashCode() {
       return ip.hashCode();
@@ -127,7 +127,7 @@ public record MeshPlan(
         .toList();
   }
 
-  /** Something of each of them, as nftables takes it for a match. */
+  /** Formats one attribute of all ingress networks as an nftables match value. */
   String anyIngress(Function<NetworkRow, String> part) {
     return any(ingresses().stream().map(part).toList());
   }
@@ -136,7 +136,7 @@ public record MeshPlan(
     return all.size() == 1 ? all.get(0) : "{ " + String.join(", ", all) + " }";
   }
 
-  /** The addresses beside the gateways for which the host answers: virtual ones, and its own. */
+  /** Returns the virtual IPs and the machine's ingress address, for which the host answers ARP. */
   List<Wiring.At> answered() {
     List<Wiring.At> all = new ArrayList<>();
     virtuals.forEach(one -> all.add(new Wiring.At(Devices.bridge(one.network()), one.ip())));
@@ -150,7 +150,7 @@ public record MeshPlan(
     return all;
   }
 
-  /** The same where other programs have these ports. */
+  /** Returns a copy without the published ports that other programs have taken. */
   public MeshPlan without(Set<HostPort> taken) {
     return new MeshPlan(
         machines,

@@ -90,7 +90,7 @@ final class MeshPlanner {
     }
   }
 
-  /** The API takes any number, and the kernel would refuse all services' rules for one. */
+  /** The API accepts any number, and one invalid port would fail the rules of all services. */
   static boolean isPort(int number) {
     return number > 0 && number <= 0xffff;
   }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** A plan as tables of nftables: virtual addresses, names, and what keeps networks apart. */
+/** Translates a plan into nftables tables for virtual IPs, DNS and network isolation. */
 public final class MeshRules {
   /** The families that have a table. */
   public static final List<String> FAMILIES = List.of("ip", "ip6", "bridge", "arp");
@@ -36,7 +36,7 @@ public final class MeshRules {
 
   private final MeshPlan plan;
 
-  /** What lets a connection be idle for long, whatever the host's limit is. */
+  /** The rule that applies {@link #TIMEOUT}, overriding the host's idle timeout. */
   private final Optional<String> longLived;
 
   private final RuleTable ip;
@@ -45,11 +45,11 @@ public final class MeshRules {
   private final RuleTable arp = new RuleTable("arp");
 
   /**
-   * What the rules depend on in a host.
+   * The properties of the host on which the rules depend.
    *
    * @param ownsAddress whether one of its devices has the address of its data path
    * @param hasTimeouts whether its kernel has {@code ct timeout}; Raspberry Pi's has not
-   * @param audit what its engine has
+   * @param audit its engine's bridges, host ports and MAC addresses
    * @param source the address that its kernel picks for a packet to an overlay
    * @param engineLacksProxy whether its engine runs without its userland proxy
    * @param lacksIpv6Modules whether its kernel refuses the {@link #ipv6PortsTrial}
@@ -64,7 +64,7 @@ public final class MeshRules {
       boolean engineLacksProxy,
       boolean lacksIpv6Modules,
       Set<MeshPlan.HostPort> proxied) {
-    /** One with no route, beside a usual engine. */
+    /** Creates a host without routes, whose engine has the default settings. */
     public Host(boolean ownsAddress, boolean hasTimeouts, Audit audit) {
       this(
           ownsAddress,
@@ -101,7 +101,7 @@ public final class MeshRules {
   }
 
   /**
-   * The same, at the cost of the tasks that differ.
+   * Builds the tables incrementally, in time proportional to the tasks that have changed.
    *
    * @param before the tables of an earlier plan with the same IPv6 subnets
    */
@@ -142,12 +142,12 @@ public final class MeshRules {
     return "conntrack -U -s %1$s --mark %2$s/%2$s".formatted(subnet, Marks.OVERLAY);
   }
 
-  /** For {@code nft -f}: the time limit of connections, which the rules can do without. */
+  /** Returns an nft script that tests for conntrack timeout policies, which are optional. */
   public static String timeoutTrial() {
     return "table ip " + RuleTable.NAME + "-trial {\n" + TIMEOUT.formatted("ip") + "\n}\n";
   }
 
-  /** The same for what only {@link Ipv6PortRules} need. */
+  /** Returns an nft script that tests for the modules that {@link Ipv6PortRules} need. */
   public static String ipv6PortsTrial() {
     return "table ip6 "
         + RuleTable.NAME
@@ -156,7 +156,7 @@ public final class MeshRules {
         + "\n}\n}\n";
   }
 
-  /** Each comes just before the engine's own rules. */
+  /** Declares the base chains. Their priorities put them just before the engine's own rules. */
   private void hooks() {
     filterHooks(ip);
     translationHooks(ip);
@@ -190,7 +190,7 @@ public final class MeshRules {
     table.hook("guard", "type filter hook forward priority -10");
   }
 
-  /** Where the engine's other containers are. An engine may be given the host's uplink, too. */
+  /** Returns the bridges of the engine's own networks, except any that is the host's uplink. */
   public static List<String> engineBridges(MeshPlan plan, Audit audit, HostAddresses host) {
     Set<String> uplinks =
         host.devicesTowards(
@@ -230,7 +230,7 @@ public final class MeshRules {
         ported + "iifname . ip daddr vmap @vips",
         "iifname . ip daddr @answered " + ported + "dnat to " + Wiring.HOST + ":0",
         "iifname . ip daddr @answered meta l4proto icmp dnat to " + Wiring.HOST);
-    // A rejected datagram leaves no flow behind, which would keep its sender from the first task.
+    // A rejected datagram leaves no conntrack entry, so its sender reaches the first new task.
     ip.rules(
         "nobody",
         "ip daddr " + Wiring.HOST + " tcp dport 0 accept",
@@ -276,7 +276,7 @@ public final class MeshRules {
       if (network.internal() && !network.ingress()) {
         internal.accept(device(network.id()));
       }
-      // For a virtual address that is gone, the host would find a stranger on its own network.
+      // Otherwise traffic to a removed virtual IP could reach an unrelated host on the LAN.
       ip.rules(
           "stray",
           "iifname "
@@ -288,7 +288,7 @@ public final class MeshRules {
     ip.rules("stray");
     ip.rules(
         "guard",
-        // What the kernel cannot match is not translated back, and would be answered by a reset.
+        // Packets that conntrack cannot match miss the reverse NAT, and would provoke a reset.
         "oifname " + ANY_BRIDGE + " ct state invalid drop",
         "iifname . oifname @same accept",
         "iifname " + ANY_BRIDGE + " ct state invalid drop",

@@ -8,16 +8,16 @@ import java.util.TreeMap;
 
 /** The rules that keep TCP segments within the MTU of each network. */
 final class MtuRules {
-  /** Of IP and TCP together, in bytes. */
+  /** The size of the IPv4 and TCP headers together, in bytes. */
   private static final int TCP_HEADERS = 40;
 
   private MtuRules() {}
 
   static void write(RuleTable table, List<NetworkRow> networks) {
-    // Clients outside, and containers from before a node with a smaller MTU joined, would send too
-    // much at once.
+    // Clients outside, and containers from before a node with a smaller MTU joined, would send
+    // oversized segments.
     clamp(table, "oifname", networks);
-    // A container with a wide link would ask for more than the machine's uplink may carry.
+    // A container with a WideLink would announce an MSS that the uplink may not carry.
     clamp(table, "iifname", networks.stream().filter(WideLink::isNeededOn).toList());
   }
 

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * The rules that take a container's DNS queries to the resolver of its view. Resolvers listen at
- * {@link Wiring#HOST}, and all values are their ports. Nobody else can query them.
+ * {@link Wiring#HOST}, and the maps' values are their ports. Nobody else can query them.
  *
  * @param strangers for all other senders on a network; {@code from} is unused
  * @param detours for the queries that a container's own namespace has redirected
@@ -29,16 +29,13 @@ public record NameRules(
     Map<String, Integer> relays,
     Set<Integer> running,
     int user) {
-  /** Where no resolver runs. */
   public static final NameRules NONE =
       new NameRules(Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), 0);
 
-  /**
-   * Tells a redirected query from one that the engine forwards. It is in the pool for local use.
-   */
+  /** Marks a redirected query, unlike one that the engine forwards. A DSCP for local use. */
   public static final int DETOUR_DSCP = 59;
 
-  /** At which a container with a detour lets its gateway query the engine's resolver. */
+  /** The port on which a container with a detour exposes the engine's resolver to its gateway. */
   public static final int ENGINE_PORT = 61052;
 
   private static final String QUERY = "meta l4proto { tcp, udp } th dport 53 ";
@@ -47,7 +44,7 @@ public record NameRules(
   /** Queries that arrive on a network's bridge, from a container's address to a nameserver's. */
   public record Asker(NetworkId network, String from, String to) {}
 
-  /** Appends to the chains {@code pre} and {@code nobody}, before all that translates or drops. */
+  /** Appends to the chains {@code pre} and {@code nobody}. Must precede all NAT and drop rules. */
   void write(RuleTable ip) {
     String full = "ifname . ipv4_addr . ipv4_addr";
     BiConsumer<String, Integer> ofAskers = routes(ip, "askers", full);

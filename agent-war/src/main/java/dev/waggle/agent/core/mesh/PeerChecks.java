@@ -20,18 +20,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a node finds out about other machines by itself: whether its networks reach them, and while
- * no leader says so, whether they live. A check is a bare connect; a refusal is an answer. Confined
- * to one thread.
+ * Decides which probes this node sends to other machines. They show whether its networks reach them
+ * and, while there is no leader, whether they are alive. A probe is a TCP connect, and a refusal
+ * counts as an answer. Confined to one thread.
  */
 public final class PeerChecks {
   /** The UDP port of the tunnel. */
   public static final int TUNNEL_PORT = 51871;
 
-  /** So many checks in a row go unanswered before it means something. */
+  /** A machine counts as unreachable after this many unanswered probes in a row. */
   private static final int SILENT = 3;
 
-  /** So many that were answered are repeated in one round while a leader watches all machines. */
+  /** The most healthy probes repeated per round while a leader monitors all machines. */
   private static final int AT_ONCE = 16;
 
   /** Any port will do: the rules of the other machine refuse them all. */
@@ -47,15 +47,14 @@ public final class PeerChecks {
   private Optional<Site> planned = Optional.empty();
 
   /**
-   * A question to a machine.
+   * A probe of one machine.
    *
    * @param machine the address of its data path
-   * @param from the address to ask from; empty for any
+   * @param from the source address; empty for any
    * @param to host and port
-   * @param tunnelled whether it checks the way of encrypted networks
-   * @param trouble what silence means while the machine lives; empty if nothing
-   * @param vxlanPort where an empty datagram goes with each connect, for the machine's {@link
-   *     TunnelIntake}
+   * @param tunnelled whether the probe tests the tunnel of encrypted networks
+   * @param trouble the warning, if any, when the probe fails although the machine is alive
+   * @param vxlanPort the port that also gets an empty datagram, for {@link TunnelIntake}
    */
   public record Check(
       String machine,
@@ -73,7 +72,7 @@ public final class PeerChecks {
    * The checks of the next round.
    *
    * @param site with only the networks that are in effect
-   * @param led whether a leader says which machines live
+   * @param led whether a leader reports which machines are alive
    */
   public List<Check> due(Site site, boolean led) {
     if (this.led != led || !planned.equals(Optional.of(site))) {
@@ -98,16 +97,16 @@ public final class PeerChecks {
     return due;
   }
 
-  /** What came of a round. */
+  /** Records the results of a round. */
   public void answered(List<Check> asked, Set<Check> answered) {
     for (Check check : asked) {
       int before = misses.getOrDefault(check, 0);
-      misses.remove(check); // to the end of the line
+      misses.remove(check); // moves it to the end of the queue
       misses.put(check, answered.contains(check) ? 0 : Math.min(SILENT, before + 1));
     }
   }
 
-  /** The ways of which it is known better than a leader does whether they are open. */
+  /** Returns the probe results that override the leader's view of reachability. */
   public Reach reach() {
     return new Reach(alive(false), alive(true));
   }
@@ -123,7 +122,7 @@ public final class PeerChecks {
     return alive;
   }
 
-  /** The ways that are closed to machines that live. */
+  /** Returns warnings about blocked paths to machines that the leader reports as alive. */
   public List<String> troubles() {
     return misses.entrySet().stream()
         .filter(
@@ -173,7 +172,7 @@ public final class PeerChecks {
                   network ->
                       other
                           .ingressAddress()
-                          // Its silence there would say nothing of its other networks.
+                          // A broken ingress network would say nothing about the others.
                           .filter(
                               ip ->
                                   isWhole(table, other, ip)
@@ -212,7 +211,7 @@ public final class PeerChecks {
     return all;
   }
 
-  /** Whether both machines have the ingress network of the machine's address. */
+  /** Whether the address is on an ingress network, and the machine reports none as broken. */
   private static boolean isWhole(NetworkTable table, NodeRow machine, String ip) {
     List<NetworkRow> ingress = table.networks().stream().filter(NetworkRow::ingress).toList();
     return ingress.stream().anyMatch(network -> network.has(ip))

@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The {@link Wiring} of a plan, of which only as much is spelled out as a step needs.
+ * The {@link Wiring} of a plan, computed only as far as each step needs it.
  *
  * @param ownsAddress whether a device of this host has the address of its data path
  * @param tunnel the device of encrypted networks
  */
 public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String> tunnel) {
-  /** Up to so many neighbours a listing is quick enough for each reconciliation. */
+  /** Up to this many neighbours, a listing is quick enough for each reconciliation. */
   private static final int SMALL = 2_000;
 
   public boolean isLarge() {
@@ -38,12 +38,12 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
     return Wiring.of(plan, ownsAddress, tunnel);
   }
 
-  /** Without entries. */
+  /** Returns only the devices, without ARP and FDB entries. */
   public Wiring devices() {
     return with(List.of());
   }
 
-  /** With one neighbour on each network that has any. */
+  /** Returns the wiring with one neighbour per network, for a spot check. */
   public Wiring sample() {
     Map<NetworkId, Neighbour> first = new LinkedHashMap<>();
     Iterator<Neighbour> all = plan.endpoints().neighbours().items().iterator();
@@ -55,7 +55,7 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
   }
 
   /**
-   * The steps from an earlier wiring, whose entries are taken to be there.
+   * Returns the steps from an earlier wiring, assuming that its entries are in the kernel.
    *
    * @param found the devices of the host
    * @return empty if a device that stays has been changed, and may have lost its entries
@@ -97,9 +97,9 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
   }
 
   /**
-   * The steps that set these entries as this wiring has them, whatever the host has there.
+   * Returns the steps that reset these entries to their planned values.
    *
-   * @param doubted of which only the keys of the entries count
+   * @param doubted the entries to reset; only their keys are used
    */
   public Rewiring mending(Wiring doubted) {
     Wiring whole = whole();
@@ -108,9 +108,7 @@ public record PlannedWiring(MeshPlan plan, boolean ownsAddress, Optional<String>
         whole.with(only(whole.arp(), doubted.arp()), only(whole.fdb(), doubted.fdb())));
   }
 
-  /**
-   * The entries that the host has in another way than this wiring, or that only one of them has.
-   */
+  /** Returns the host's entries that are wrong, missing or surplus. */
   public Wiring differences(Map<At, String> arp, Map<At, String> fdb) {
     Wiring whole = whole();
     Predicate<At> own = at -> whole.vxlans().containsKey(at.device());

@@ -23,14 +23,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The rules of published ports. The asked machine translates only the destination, so the task sees
- * the client. The task's machine notes in the connection who was asked, and sends the answers back
- * there: only that one can translate them.
+ * The rules of published ports. The entry machine, which the client connects to, translates only
+ * the destination, so the task sees the client's address. The task's machine records the entry
+ * machine in the connection mark and sends replies there, since only it can undo the translation.
  */
 final class PortRules {
   /**
-   * What tasks see of proxied IPv6 clients. It was for 6to4 relays (RFC 7526): no list of private
-   * networks has it, and no client.
+   * The source address that tasks see for proxied IPv6 clients. It belonged to 6to4 relays (RFC
+   * 7526), so no real client has it and no allow-list of private networks includes it.
    */
   private static final String IPV6_CLIENTS = "192.88.99.6";
 
@@ -59,7 +59,7 @@ final class PortRules {
       wayBack();
       plan.machines().here().ingressAddress().ifPresent(own -> sources(own, host.ownsAddress()));
     }
-    // A client of a host port whose address lies in the subnet of an overlay.
+    // Source NAT for a host port's client whose address lies in the subnet of an overlay.
     ip.rules(
         "post",
         "ct status dnat oifname @bridges %s ip saddr @nets %s"
@@ -99,7 +99,7 @@ final class PortRules {
     }
   }
 
-  /** Who was asked, by the MAC address that a frame comes from. */
+  /** Declares the maps that identify the entry machine by a frame's source MAC address. */
   static void askedMachines(MeshPlan plan, RuleTable ip, RuleTable bridge) {
     BiConsumer<String, String> marks = ip.map("asked", "type ether_addr : mark");
     BiConsumer<String, String> zones = ip.map("zones", "typeof ether saddr : ct zone");
@@ -130,10 +130,7 @@ final class PortRules {
         .toList();
   }
 
-  /**
-   * A server of UDP answers from its address on the network of its default route, not from the one
-   * that was asked.
-   */
+  /** Fixes the source of UDP replies, which a server sends from its default route's address. */
   private void answersByUdp() {
     BiConsumer<String, String> answers =
         ip.map("answers", "type ipv4_addr . inet_service : ipv4_addr");
@@ -169,7 +166,7 @@ final class PortRules {
   }
 
   /**
-   * Notes who was asked, marks the replies for that machine, and lets no other connection pass.
+   * Records the entry machine, marks replies for it, and drops other connections within ingress.
    *
    * @param subnets of ingress, in the table's family
    */
@@ -195,8 +192,7 @@ final class PortRules {
     remember(plan, ip, longLived, plan.anyIngress(NetworkRow::subnet));
     bridge.rules(
         "post", "ether daddr " + Wiring.RETURN_MAC + " ether daddr set meta mark map @asked");
-    // What a task on ingress asks of its own machine is not routed, and would keep the task's MAC
-    // address.
+    // A task's request to its own machine is bridged, not routed, and would keep the task's MAC.
     bridge.rules(
         "post",
         "oifname "
@@ -206,8 +202,8 @@ final class PortRules {
   }
 
   /**
-   * A client is seen as this machine if the task's reply to it would take a short cut: it is on
-   * this machine, or its address is one that the task would look for on its own link.
+   * Applies source NAT where the task's reply would bypass this machine's translation: the client
+   * is on this machine or the task's, or the task would look for its address on its own link.
    */
   private void sources(String onIngress, boolean ownsAddress) {
     String address = plan.machines().here().address();
@@ -230,10 +226,10 @@ final class PortRules {
             "ip saddr . ip daddr @home")) {
       ip.rules("post", translated + inside + asMachine);
     }
-    // Else the engine gives its own networks' containers the gateway's address, which every machine
-    // has.
+    // Identity NAT, or the engine would masquerade its own networks' containers as the gateway,
+    // whose address is the same on every machine.
     ip.rules("post", translated + "snat to ip saddr");
-    // The machine that the client has asked may not know the task's other networks.
+    // The entry machine may not know the task's other networks.
     ip.rules(
         "post",
         to

@@ -101,8 +101,8 @@ public final class Rewiring {
   }
 
   /**
-   * A device of an older version is adopted, with its traffic. Its name stands for its VNI and
-   * port, and it ends with its tunnel: only the machine's address may have changed.
+   * Creates the VXLAN device, or adopts an older version's without interrupting traffic. Its name
+   * fixes VNI and port, and it is deleted with its tunnel, so only the local address can differ.
    */
   private void shape(String name, Shape shape, boolean exists) {
     ip.add(

@@ -36,7 +36,7 @@ public record RoutingRules(List<Rule> found) {
     List<Rule> wanted = ofMarks();
     wanted.add(new Rule(BEHIND_THE_HOSTS, "", HostRoutes.DEAD_ENDS, true));
     for (NetworkRow network : networks) {
-      // Such a route ends the search before the last table.
+      // A blackhole or unreachable route would end the lookup before the dead-end table.
       network.subnets().stream()
           .filter(subnet -> host.rejects(Subnet.of(subnet)))
           .forEach(
@@ -46,7 +46,7 @@ public record RoutingRules(List<Rule> found) {
     return steps(wanted);
   }
 
-  /** The same for {@link Ipv6Routes}. */
+  /** Like {@link #keep}, for {@link Ipv6Routes}. */
   public List<String> keepIpv6() {
     List<Rule> wanted = ofMarks();
     wanted.add(new Rule(FIRST + 2, "", HostRoutes.DEAD_ENDS, true));
@@ -54,8 +54,8 @@ public record RoutingRules(List<Rule> found) {
   }
 
   private List<Rule> ofMarks() {
-    // A rule without a priority gets in front of all others. With those of wg-quick, marked packets
-    // would go into the VPN.
+    // Stay ahead of foreign rules. wg-quick adds its rules in front of all others, and they would
+    // send marked packets into the VPN.
     int ahead =
         found.stream()
             .filter(rule -> !TABLES.contains(rule.table()) && rule.priority() > 1)
@@ -78,7 +78,7 @@ public record RoutingRules(List<Rule> found) {
     return steps(List.of());
   }
 
-  /** Of two that differ only in their protocol, the kernel deletes the older one. */
+  /** Adds first. Of two rules that differ only in protocol, the kernel then deletes the older. */
   private List<String> steps(List<Rule> wanted) {
     return Stream.concat(
             wanted.stream()

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** One table of nftables, and the transactions that lead to it. Filled once, then only read. */
+/** One nftables table, and the scripts that install it. Filled once, then only read. */
 public final class RuleTable {
-  /** The name of this product's table in each family. */
+  /** The name of Waggle's table in each family. */
   public static final String NAME = "waggle";
 
   /**
-   * A chain that no packet passes, and the empty one that it jumps to. Only a whole table has that
-   * rule: a change that wrote it would hide a flush.
+   * An unused chain with one jump to an empty chain, by which a flush is detected. Only a full
+   * write adds the jump, because an incremental change that added it would hide a flush.
    */
   private static final String STAMP = "stamp";
 
@@ -30,7 +30,7 @@ public final class RuleTable {
   private final Map<String, Elements> sets = new LinkedHashMap<>();
   private final Map<String, Chain> chains = new LinkedHashMap<>();
 
-  /** Further elements of some sets, by their names. */
+  /** The per-task elements of sets and maps, by set name. */
   private final Map<String, TaskElements> ofTasks = new LinkedHashMap<>();
 
   private Optional<String> seal = Optional.empty();
@@ -53,7 +53,7 @@ public final class RuleTable {
     this.family = family;
   }
 
-  /** An empty one that reuses what the other has spelled out for tasks. */
+  /** Returns an empty table that reuses this one's per-task elements. */
   RuleTable successor() {
     RuleTable next = new RuleTable(family);
     next.ofTasks.putAll(ofTasks);
@@ -64,7 +64,7 @@ public final class RuleTable {
     return family;
   }
 
-  /** Of the families ip and ip6. */
+  /** Valid only for the families ip and ip6. */
   String addressType() {
     return isIpv6() ? "ipv6_addr" : "ipv4_addr";
   }
@@ -105,7 +105,7 @@ public final class RuleTable {
     return ofTasks.getOrDefault(name, TaskElements.NONE);
   }
 
-  /** Declares a chain that the kernel calls. */
+  /** Declares a base chain. */
   void hook(String name, String hook) {
     chains.put(name, new Chain(hook + ";", new ArrayList<>()));
   }
@@ -116,7 +116,7 @@ public final class RuleTable {
         chains.computeIfAbsent(chain, none -> new Chain("", new ArrayList<>())).rules(), rules);
   }
 
-  /** What is found of this table while nobody else has touched it. */
+  /** Returns the counts that a listing of this table shows if nobody has changed it. */
   public Found intact() {
     Map<String, Integer> rules = new HashMap<>(Map.of(STAMP, 1, STAMPED, 0, seal(), 0));
     chains.forEach((name, chain) -> rules.put(name, chain.rules().size()));
@@ -126,25 +126,25 @@ public final class RuleTable {
   }
 
   /**
-   * Commands that nft refuses as busy unless the table has been flushed, and for a missing chain
-   * unless it is this very table. Unlike any listing they take no longer in a large table.
+   * Returns a constant-time probe for {@code nft --check}. It fails with "busy" unless the table
+   * was flushed, and with "No such file" if the kernel has another version of the table.
    */
   public String probe() {
     return "delete chain %1$s %2$s %3$s ; delete chain %1$s %2$s %4$s"
         .formatted(family, NAME, seal(), STAMPED);
   }
 
-  /** Whether the kernel's table is this one, whatever has been done to it. */
+  /** Whether the kernel has this version of the table, even if it was changed since. */
   public boolean isSealedIn(Found found) {
     return found.rules().containsKey(seal());
   }
 
-  /** Takes away the table of a family, if it is there. */
+  /** Returns a script that deletes the family's table, if it exists. */
   public static String deletion(String family) {
     return "add table %1$s %2$s\ndelete table %1$s %2$s\n".formatted(family, NAME);
   }
 
-  /** Writes all of it over what was found. Hooks and the time limits of open connections stay. */
+  /** Returns a script that rewrites the whole table. Hooks and conntrack timeouts stay. */
   public String over(Found found) {
     StringBuilder script = new StringBuilder("table " + family + " " + NAME + " {\n");
     objects.forEach(object -> script.append(object).append('\n'));
@@ -176,7 +176,7 @@ public final class RuleTable {
     return script.toString();
   }
 
-  /** Writes only what differs from the table before; empty if nothing does. */
+  /** Returns a script with only the changes since {@code before}; empty if there are none. */
   public String after(RuleTable before) {
     if (!sets.keySet().equals(before.sets.keySet())) {
       return over(before.intact()); // the first network with IPv6 has come, or the last has gone
@@ -264,7 +264,7 @@ public final class RuleTable {
     return value < 0 ? element : element.substring(0, value);
   }
 
-  /** An empty chain, whose name tells this table from an older one that was saved and loaded. */
+  /** Names an empty chain by a hash of the content, to detect a restored older table. */
   private String seal() {
     if (seal.isEmpty()) {
       StringBuilder text = new StringBuilder();

@@ -10,7 +10,7 @@ import java.util.function.IntFunction;
 
 /**
  * The elements of a set or map of nftables that follow from the tasks of each load balancer.
- * Immutable. The next one spells out only the positions that have another task.
+ * Immutable. {@link #next} recomputes only the positions whose task has changed.
  */
 final class TaskElements {
   static final TaskElements NONE =
@@ -24,7 +24,7 @@ final class TaskElements {
   /**
    * The tasks of one load balancer.
    *
-   * @param elementsAt those of a position; they depend only on it, its task and the service
+   * @param elementsAt the elements for a position; must depend only on it, its task and the service
    */
   record Tasks(List<?> turns, IntFunction<List<String>> elementsAt) {
     private static final Tasks NONE = new Tasks(List.of(), position -> List.of());
@@ -60,12 +60,12 @@ final class TaskElements {
     return elements.since(before.elements);
   }
 
-  /** Of the elements that differ. */
+  /** Returns the number of distinct elements. */
   int count() {
     return count;
   }
 
-  /** The same for the same elements, however they came about. */
+  /** Returns a hash of the elements that does not depend on the order of changes. */
   long digest() {
     return digest;
   }

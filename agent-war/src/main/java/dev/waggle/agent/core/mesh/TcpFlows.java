@@ -25,7 +25,7 @@ public final class TcpFlows {
   }
 
   /**
-   * @param own tells the host's addresses. What others have translated is left alone
+   * @param own matches the host's addresses. Flows that other programs translated are kept.
    */
   public boolean isStranded(Flow tracked, Predicate<String> own) {
     Flow flow = tracked.inIpv4(before.ipv6Pools());

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Whether the host's own firewall lets in the VXLAN that comes out of the tunnel. It is counted
- * before all firewalls and behind them; the {@link PeerChecks} of other machines see to it that
- * there is some. Confined to one thread.
+ * Detects whether the host's firewall blocks the VXLAN traffic that comes out of the tunnel.
+ * Packets are counted before and after all firewalls. The {@link PeerChecks} of other machines
+ * ensure that there is traffic to count. Confined to one thread.
  */
 public final class TunnelIntake {
   static final String ARRIVED = "arrived";
@@ -17,7 +17,7 @@ public final class TunnelIntake {
   private boolean closed;
 
   /**
-   * @param packets by the names of the counters, at a check
+   * @param packets the current packet counts, by counter name
    */
   public void counted(Map<String, Long> packets) {
     if (packets.isEmpty()) {
@@ -31,7 +31,7 @@ public final class TunnelIntake {
     before = packets;
   }
 
-  /** What the operator has to do. */
+  /** Returns a warning for the operator if the traffic is blocked. */
   public Optional<String> trouble(MeshPlan plan) {
     return plan.networks().stream()
         .filter(network -> closed && network.encrypted() && !plan.machines().others().isEmpty())

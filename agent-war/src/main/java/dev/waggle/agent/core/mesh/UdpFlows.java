@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which flows of UDP the kernel must forget. A flow has no end: as long as its sender goes on it
- * would keep its task, or its lack of one, for ever.
+ * Decides which UDP conntrack entries to delete. An entry lasts while its sender keeps sending, so
+ * it would stay bound to a removed task, or to no task, forever.
  */
 public final class UdpFlows {
   public static final UdpFlows NONE = new UdpFlows();
@@ -32,7 +32,7 @@ public final class UdpFlows {
         .forEach(one -> byPort.put(one.port().number(), one.backends()));
   }
 
-  /** Those that its flows may have, as {@code conntrack} names them. */
+  /** Returns the address families in use, as {@code conntrack} names them. */
   public List<String> families() {
     return ipv6.isEmpty() ? List.of("ipv4") : List.of("ipv4", "ipv6");
   }
@@ -44,7 +44,7 @@ public final class UdpFlows {
             .anyMatch(held -> loses(held.getValue(), byVip.getOrDefault(held.getKey(), List.of())));
   }
 
-  /** A task that keeps its position need not be searched for. */
+  /** Whether a task was removed. Only tasks that changed position need a search. */
   private static boolean loses(List<String> held, List<String> now) {
     if (Objects.equals(held, now)) {
       return false;
@@ -64,9 +64,9 @@ public final class UdpFlows {
   }
 
   /**
-   * Whether it leads elsewhere than a new one would.
+   * Whether the flow leads to a destination that a new flow would not get.
    *
-   * @param own tells the host's addresses: its questions to the same port elsewhere are left alone
+   * @param own matches the host's addresses; flows to the same port on other hosts are kept
    */
   public boolean isStranded(Flow tracked, UdpFlows before, Predicate<String> own) {
     Flow flow = tracked.inIpv4(ipv6);

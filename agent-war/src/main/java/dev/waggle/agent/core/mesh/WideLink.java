@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A container's link to a small overlay, which is also its way to the outside. Docker gives it a
- * second link for that. Here the link gets the uplink's MTU, and the route to the overlay keeps the
- * small one.
+ * A container's link to a low-MTU overlay, which also carries its external traffic. Docker gives it
+ * a second link for that. Here the link gets the uplink's MTU, and the route to the overlay keeps
+ * the low one.
  *
  * @param device its name in the container
  * @param mtu that of the machine's uplink
@@ -20,14 +20,14 @@ public record WideLink(NetworkRow network, String device, String ip, int mtu) {
   /** Selects the host's routes to such links. */
   public static final String ROUTES = "table " + HostRoutes.OVERLAYS + " proto 189";
 
-  /** Of an overlay on Ethernet. Protocols that cannot fragment are made to fit it. */
+  /** The MTU of an overlay on Ethernet. Protocols that cannot fragment are designed to fit it. */
   private static final int USUAL_MTU = 1_450;
 
   public static boolean isNeededOn(NetworkRow network) {
     return network.mtu() < USUAL_MTU && !network.internal();
   }
 
-  /** Replies to datagrams at an ingress port take the default route, but then cross the overlay. */
+  /** Only for TCP: datagram replies from ingress take the default route but cross the overlay. */
   public boolean isAllowedIn(MeshPlan plan) {
     return plan.own().stream()
         .filter(member -> member.addressOn(network.id()).filter(ip::equals).isPresent())
@@ -53,7 +53,7 @@ public record WideLink(NetworkRow network, String device, String ip, int mtu) {
     return steps;
   }
 
-  /** The host's routes to it. The bridge stays small, for the containers of other machines. */
+  /** Returns the host's routes to the link. The bridge keeps its low MTU for remote peers. */
   public Stream<String> routes() {
     return Stream.concat(Stream.of(ip), network.ipv6().stream().map(pool -> pool.address(ip)))
         .map(

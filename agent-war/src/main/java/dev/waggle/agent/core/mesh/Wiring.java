@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * @param arp from a device and an IP address to a MAC address
  * @param fdb from a device and a MAC address to the machine that has it, as {@code bridge fdb} says
  *     it after {@code dst}
- * @param wayBack the bridge into which answers to other machines' clients are routed
+ * @param wayBack the bridge of the return route, for replies to other machines' clients
  */
 public record Wiring(
     Map<String, String> bridges,
@@ -32,13 +32,13 @@ public record Wiring(
   public static final Wiring NOTHING =
       new Wiring(Map.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
 
-  /** The protocol of this product's routes, and the table of the way back. */
+  /** The protocol number of Waggle's routes, and the table number of the return route. */
   public static final String ROUTES = "187";
 
   /** The host's only address on the bridges. Connections to a gateway are translated to it. */
   public static final String HOST = "169.254.187.2";
 
-  /** A neighbour that does not exist. The bridge puts the asked machine in its place. */
+  /** A placeholder next hop. A bridge rule replaces its MAC with that of the entry machine. */
   public static final String RETURN_HOP = "169.254.187.1";
 
   public static final String RETURN_MAC = "02:57:ff:ff:ff:ff";
@@ -47,18 +47,18 @@ public record Wiring(
   public record At(String device, String address) {}
 
   /**
-   * What is fixed for the life of a VXLAN device.
+   * The settings that are fixed when a VXLAN device is created.
    *
    * @param local the source of its packets; empty for the kernel's choice
-   * @param tunnel the device with which it ends
+   * @param tunnel its lower device, with which the kernel deletes it
    */
   public record Shape(int vni, int port, Optional<String> local, Optional<String> tunnel) {
     private static final Pattern OPTIONS =
         Pattern.compile("id ([0-9]{1,8}) dstport ([0-9]{1,5})(?: local (\\S+))?(?: dev (\\S+))?");
 
     /**
-     * As {@code ip link add} takes it. The device keeps this text as its alias: Ubuntu's {@code ip}
-     * crashes when it is asked for the details of a VXLAN device.
+     * Returns the options for {@code ip link add}. They are also stored as the device's alias:
+     * Ubuntu's {@code ip} crashes when it is asked for the details of a VXLAN device.
      */
     String options() {
       return "id "
@@ -69,7 +69,7 @@ public record Wiring(
           + tunnel.map(" dev "::concat).orElse("");
     }
 
-    /** Empty if the alias tells none. */
+    /** Parses the options from a device's alias; empty if it has none. */
     public static Optional<Shape> ofAlias(String alias) {
       return Optional.of(OPTIONS.matcher(alias))
           .filter(Matcher::matches)
@@ -85,21 +85,21 @@ public record Wiring(
 
   /**
    * @param shape empty for a device that an older version has made
-   * @param bridge the one that it is in; empty if it is in none, or down
+   * @param bridge the device's master; empty if it has none or is down
    */
   public record Vxlan(Optional<Shape> shape, int mtu, Optional<String> bridge) {}
 
   /**
-   * What a plan needs.
+   * Returns the wiring that a plan needs.
    *
    * @param ownsAddress whether a device of this host has the address of its data path
-   * @param tunnel the device of encrypted networks; without it they end at this machine
+   * @param tunnel the device of encrypted networks; without it they reach no other machine
    */
   public static Wiring of(MeshPlan plan, boolean ownsAddress, Optional<String> tunnel) {
     return of(plan, ownsAddress, tunnel, plan.endpoints().neighbours().items().toList());
   }
 
-  /** With the entries of only these neighbours. */
+  /** Returns the wiring with the entries of only these neighbours. */
   static Wiring of(
       MeshPlan plan, boolean ownsAddress, Optional<String> tunnel, List<Neighbour> neighbours) {
     NodeRow here = plan.machines().here();
@@ -153,14 +153,11 @@ public record Wiring(
         bridges, vxlans, arp, fdb, ingress.filter(devices::containsKey).map(Devices::bridge));
   }
 
-  /** The same devices with other entries. */
   public Wiring with(Map<At, String> otherArp, Map<At, String> otherFdb) {
     return new Wiring(bridges, vxlans, otherArp, otherFdb, wayBack);
   }
 
-  /**
-   * Encrypted networks have a port of their own, so that one rule refuses what comes in the clear.
-   */
+  /** Encrypted networks have their own port, so that one rule can drop unencrypted traffic. */
   public static int port(NetworkRow network) {
     return network.encrypted() ? network.port() + 1 : network.port();
   }

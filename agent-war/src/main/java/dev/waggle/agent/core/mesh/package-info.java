@@ -1,3 +1,3 @@
-/** What a host's kernel must hold so that networks span machines, and the steps that lead there. */
+/** Computes the kernel state that lets networks span machines, and the commands that set it. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.mesh;

@@ -18,17 +18,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The names of all networks of one table. */
+/** The DNS names on all networks of one network table. */
 public final class Catalog {
   public static final Catalog EMPTY = new Catalog(NetworkTable.EMPTY, Map.of());
 
-  /** With so many names, about 250 tasks, a resolver needs 10 ms to load a network anew. */
+  /** At this many names, about 250 tasks, a resolver needs 10 ms to reload a network. */
   static final int LARGE = 2000;
 
   private final NetworkTable table;
   private final Map<NetworkId, NetworkNames> networks;
 
-  /** The rows of one network that have gone and come. */
+  /** The removed and added rows of one network. */
   private record Rows(CollectionDiff<ServiceRow> services, CollectionDiff<MemberRow> members) {
     Rows() {
       this(new CollectionDiff<>(), new CollectionDiff<>());
@@ -40,7 +40,7 @@ public final class Catalog {
     this.networks = networks;
   }
 
-  /** That of another table, at the cost of the rows that differ. */
+  /** Returns the catalog of a newer table, in time proportional to the changed rows. */
   public Catalog next(NetworkTable other) {
     Map<NetworkId, NetworkNames> next = new HashMap<>();
     Map<NetworkId, Rows> kept = new HashMap<>();

@@ -5,21 +5,21 @@ import dev.waggle.model.id.NetworkId;
 
 /**
  * Rules in a running container's own network namespace that put the swarm's resolver before the
- * engine's. The swarm's then forwards to the engine's what it does not know.
+ * engine's. The swarm's resolver forwards unknown names to the engine's.
  *
  * @param pid of the container's first process
  * @param ip its address on that network
  */
 public record Detour(long pid, NetworkId network, String ip, String gateway) {
-  /** Takes the rules away, if they are there. */
+  /** An nft script that removes the rules, if they exist. */
   public static final String REMOVAL = "add table ip waggle_dns\ndelete table ip waggle_dns\n";
 
-  /** The engine's resolver as {@code dnsmasq} names a server. */
+  /** Returns the address of the engine's resolver in dnsmasq's {@code IP#PORT} syntax. */
   String engine() {
     return ip + "#" + NameRules.ENGINE_PORT;
   }
 
-  /** For the ports at which the engine's resolver listens in that namespace. */
+  /** Returns the nft script, given the ports of the engine's resolver in that namespace. */
   public String rules(int udp, int tcp) {
     return REMOVAL
         + """

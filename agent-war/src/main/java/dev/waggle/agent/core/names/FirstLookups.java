@@ -16,16 +16,16 @@ import java.util.stream.Collectors;
 
 /**
  * Rules for the moment in which a container runs and has no {@link Detour} yet. Its engine forwards
- * its queries to the host's nameservers, from the host or from one of its own bridges. Nothing
- * there tells who has asked, so the rules go by the name in the query.
+ * its queries to the host's nameservers, from the host or from one of its own bridges. The source
+ * no longer identifies the container, so the rules match the queried name.
  *
- * @param ports by name, the resolver that knows it
- * @param senders their addresses on overlays, where no other container's query is caught
+ * @param ports the port of the resolver for each name
+ * @param senders the starting containers' overlay addresses; on overlays only they are matched
  */
 public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> senders) {
   public static final FirstLookups NONE = new FirstLookups(new TreeMap<>(), new TreeSet<>());
 
-  /** Takes the rules away, if they are there. */
+  /** An nft script that removes the rules, if they exist. */
   public static final String REMOVAL =
       "add table ip waggle_lookups\ndelete table ip waggle_lookups\n";
 
@@ -35,7 +35,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
   /** The headers of UDP and DNS come before the name. */
   private static final int NAME_OFFSET = 8 + 12;
 
-  /** So many bytes nftables compares at once. */
+  /** The most bytes that nftables compares in one match. */
   private static final int CHUNK = 16;
 
   public FirstLookups {
@@ -44,7 +44,7 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
   }
 
   /**
-   * @param resolvers the ports of those that run
+   * @param resolvers the ports of the running resolvers
    */
   static FirstLookups of(
       Collection<NameView> views,
@@ -65,8 +65,8 @@ public record FirstLookups(SortedMap<String, Integer> ports, SortedSet<String> s
   }
 
   /**
-   * Whether the rules may have the name. A domain may be an alias too, and the host must go on
-   * finding it outside. Nobody asks for a container's id first.
+   * Whether the name gets a rule. Domains do not, even as aliases: the host must still resolve them
+   * externally. Container ids do not, because they are never a first lookup.
    */
   private static boolean takes(String name) {
     return name.matches("(tasks\\.)?[a-z0-9_-]{1,63}") && !name.matches("[0-9a-f]{12}");

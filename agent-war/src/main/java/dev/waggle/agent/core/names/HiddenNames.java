@@ -30,9 +30,9 @@ final class HiddenNames {
   private final Map<Zone, List<Contest>> contests = new HashMap<>();
 
   /**
-   * A container of this machine with a name for which a zone has more or other addresses.
+   * A name of a local container for which the zone has more or other addresses.
    *
-   * @param stranger whether the zone's answer has nothing to do with the container
+   * @param stranger whether the zone's answer is unrelated to that container
    */
   private record Contest(
       String name, MemberRow holder, boolean stranger, boolean ownStack, boolean hidesService) {}
@@ -54,7 +54,7 @@ final class HiddenNames {
     }
   }
 
-  /** What to tell the operator, if a container on these networks would find a stranger. */
+  /** Returns a warning if a name on these networks would resolve to an unrelated container. */
   Optional<String> wrong(Set<NetworkId> networks, Zone zone) {
     return contests(networks, zone)
         .filter(Contest::stranger)
@@ -81,7 +81,7 @@ final class HiddenNames {
                         && (task || contest.holder().service().isPresent())));
   }
 
-  /** The right addresses of the names under which such a container would find a stranger. */
+  /** Returns the right addresses for names that would resolve to an unrelated container. */
   List<PinnedName> pins(Set<NetworkId> networks, Zone zone) {
     return contests(networks, zone)
         .filter(Contest::stranger)

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a group of containers sees of names. Each view has a resolver of its own.
+ * The DNS names that a group of containers can resolve. Each view has a resolver of its own.
  *
  * @param networks in which names are looked for, in this order
  * @param stack whose services come first
@@ -22,12 +22,12 @@ public record NameView(
     List<String> outside,
     List<String> except,
     Map<String, String> links) {
-  /** One of networks alone, which refuses all else. */
+  /** Creates a view that has only these networks' names, and refuses all other queries. */
   static NameView of(List<NetworkId> networks, Optional<String> stack) {
     return new NameView(networks, stack, List.of(), List.of(), Map.of());
   }
 
-  /** One without names, which only forwards. */
+  /** Creates a view without names, which only forwards. */
   static NameView relay(List<String> outside) {
     return new NameView(List.of(), Optional.empty(), outside, List.of(), Map.of());
   }
@@ -41,7 +41,7 @@ public record NameView(
     return new NameView(networks, stack, servers, but, links);
   }
 
-  /** Sorted, since the text of a view names the files of its resolver. */
+  /** Sorts the aliases, because the resolver's file name derives from the view's toString. */
   NameView linking(Map<String, String> aliases) {
     return new NameView(networks, stack, outside, except, new TreeMap<>(aliases));
   }

@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * All claims to names on one network. It is the same for every view, and immutable. The next one
- * takes out the claims of the rows that went, and adds those of the rows that came.
+ * The DNS names that services and members claim on one network. Immutable, and shared by all views.
+ * Each version is derived from the previous one and the changed rows.
  */
 final class NetworkNames {
   /**
@@ -42,7 +42,7 @@ final class NetworkNames {
   private static final Comparator<Line> BY_ADDRESS =
       Comparator.comparing(Line::ip).thenComparing(Line::reverse).thenComparing(Line::name);
 
-  /** The strongest first. */
+  /** The kinds of claim, in order of precedence. */
   enum Kind {
     SERVICE,
     ALIAS,
@@ -50,7 +50,7 @@ final class NetworkNames {
     OTHER_HOST
   }
 
-  /** Whether a name answers a reverse lookup; the strongest first. */
+  /** Whether a name answers a reverse lookup; in order of precedence. */
   enum Reverse {
     OF_MEMBER,
     OF_SERVICE,
@@ -59,7 +59,7 @@ final class NetworkNames {
 
   /**
    * @param owner the id of a service or a member
-   * @param group the id of the owner's service; of a guest, its own
+   * @param group the id of the owner's service; for a standalone container, its own id
    * @param chosenByUser whether the name may also be a domain outside
    */
   record Claim(
@@ -84,7 +84,7 @@ final class NetworkNames {
   private final Bag<Entry> entries;
   private final Bag<Line> lines;
 
-  /** Without a name. */
+  /** Creates an empty set of names. */
   NetworkNames(NetworkRow network) {
     this.network = network;
     services = Map.of();
@@ -94,7 +94,7 @@ final class NetworkNames {
   }
 
   /**
-   * @param members with all those whose service has another stack on this network
+   * @param members must also list the members whose service has changed its stack
    */
   NetworkNames(
       NetworkNames before, CollectionDiff<ServiceRow> rows, CollectionDiff<MemberRow> members) {
@@ -244,7 +244,7 @@ final class NetworkNames {
     }
   }
 
-  /** A service's claim goes and comes with each task, but most of its lines stay. */
+  /** Diffs by address: each task change replaces its service's claim, but few of its lines. */
   private static CollectionDiff<Line> lines(CollectionDiff<Entry> change) {
     CollectionDiff<Line> lines = new CollectionDiff<>();
     Map<List<Object>, Entry> gone = new HashMap<>();
@@ -280,7 +280,7 @@ final class NetworkNames {
     return claim.group() + claim.stack() + claim.chosenByUser() + claim.addresses();
   }
 
-  /** An alias may be any text. What nobody could ask for stays out of the resolver's files. */
+  /** Whether the text is a valid DNS name. Other aliases stay out of the resolver's files. */
   static boolean isName(String name) {
     int label = 0;
     for (int i = 0; i < name.length(); i++) {

@@ -16,7 +16,7 @@ final class PairRelays {
   private final Map<String, Set<ServerPair>> pairs = new TreeMap<>();
   private final Map<Asker, NameView> senders = new LinkedHashMap<>();
 
-  /** For a container that exists. */
+  /** Adds the pair of an existing container. */
   void add(Client client, Map<NetworkRow, String> addresses) {
     ServerPair.in(client.dns()).ifPresent(pair -> add(pair, addresses));
   }
@@ -31,7 +31,7 @@ final class PairRelays {
         });
   }
 
-  /** For a task that will be created with these servers. */
+  /** Adds the pair of a task that will be created with these servers. */
   void expect(List<String> named, Map<NetworkRow, String> addresses) {
     ServerPair.of(named)
         .filter(pair -> !addresses.keySet().stream().allMatch(NetworkRow::internal))
@@ -40,7 +40,7 @@ final class PairRelays {
         .ifPresent(pair -> add(pair, addresses));
   }
 
-  /** The addresses that only one pair has. They serve any sender. */
+  /** Returns the relay addresses that only one pair uses. They serve any sender. */
   Map<String, NameView> byAddress() {
     Map<String, NameView> relays = new TreeMap<>();
     pairs.values().stream()
@@ -50,9 +50,7 @@ final class PairRelays {
     return relays;
   }
 
-  /**
-   * The other addresses serve only known senders, so that no query reaches a stranger's servers.
-   */
+  /** Shared relay addresses serve only known senders, or a query could reach the wrong pair. */
   Map<Asker, NameView> bySender() {
     Set<String> unique = byAddress().keySet();
     Map<Asker, NameView> relays = new LinkedHashMap<>(senders);

@@ -28,18 +28,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Who has which view on one machine. A view refuses outside names, so that the engine asks its next
- * server. It forwards them only for a client that has no next server: a plain process, or a
- * container that an older version created.
+ * Assigns a DNS view to each container of one machine. A view refuses outside names, so that the
+ * engine asks its next server. It forwards them only for a client that has no next server: a plain
+ * process, or a container that an older version created.
  */
 public final class Views {
-  /** Users' text never becomes an option of the resolver. */
+  /** Validates nameservers, so that user input cannot inject resolver options. */
   private static final Pattern IPV6 =
       Pattern.compile("[0-9a-fA-F]{0,4}(:[0-9a-fA-F]{0,4}){2,7}(%[\\w.-]+)?");
 
-  /**
-   * Each detour costs a resolver, so only so many are spent on answers that are just incomplete.
-   */
+  /** Each detour costs a resolver. Beyond this number, merely incomplete answers get none. */
   private static final int MOST_DETOURS = 64;
 
   private final Map<NetworkId, NetworkRow> networks = new LinkedHashMap<>();
@@ -56,7 +54,7 @@ public final class Views {
   private boolean missesTask;
 
   /**
-   * What the views depend on in a machine.
+   * The properties of the machine on which the views depend.
    *
    * @param engine empty without an engine, and until it has answered
    * @param nameservers of the host
@@ -79,7 +77,7 @@ public final class Views {
         .map(engine -> engine.containers().stream())
         .orElseGet(() -> plan.own().stream().map(Client::of).filter(client -> !client.task()))
         .filter(client -> !joined(client).isEmpty())
-        // Of two with one address, the one that runs comes last and stays.
+        // If two containers share an address, the running one comes last and wins.
         .sorted(Comparator.comparing(client -> client.pid() > 0))
         .forEach(client -> known.put(client.id(), client));
     List<MemberRow> tasks = plan.own().stream().filter(row -> row.service().isPresent()).toList();
@@ -104,7 +102,7 @@ public final class Views {
     return askers;
   }
 
-  /** The view of all other senders on a network: a guest asks before anybody has seen it run. */
+  /** The view for unknown senders: a standalone container may query before the agent sees it. */
   public Map<NetworkRow, NameView> strangers() {
     return strangers;
   }
@@ -113,7 +111,7 @@ public final class Views {
     return detours;
   }
 
-  /** Of those guests, by their ids, the ones that will need a detour, with their views. */
+  /** Returns the views of the given standalone containers that will need a detour. */
   public Map<Client, NameView> starting(Set<String> ids) {
     Map<Client, NameView> starting = new LinkedHashMap<>();
     guests.values().stream()
@@ -125,9 +123,9 @@ public final class Views {
   }
 
   /**
-   * For those guests.
+   * Returns the first-lookup rules for the given standalone containers.
    *
-   * @param ports of the resolvers that run
+   * @param ports the ports of the running resolvers
    */
   public FirstLookups firstLookups(Set<String> ids, Map<NameView, Integer> ports) {
     Map<Client, NameView> starting = starting(ids);
@@ -154,7 +152,7 @@ public final class Views {
     return pairs.byAddress();
   }
 
-  /** The hidden names of the tasks that have none of these detours. */
+  /** Returns the {@code /etc/hosts} pins for the tasks whose detour is not in effect. */
   public Map<TaskId, List<PinnedName>> pins(Set<Detour> inEffect) {
     Set<Long> detoured = inEffect.stream().map(Detour::pid).collect(Collectors.toSet());
     return pins.entrySet().stream()
@@ -186,19 +184,19 @@ public final class Views {
                 .distinct()
                 .toList(),
             Optional.empty());
-    // One that runs counts too: it may restart with another address.
+    // A running container counts too: it may restart with another address.
     boolean forwards =
         !refuses()
             || guests.values().stream()
                 .anyMatch(guest -> joined(guest).contains(network) && hasOnlyGateway(guest));
 
-    // Anybody on an internal network could pose as a stranger.
+    // Never forward on an internal network, where any container could pose as an unknown sender.
     strangers.put(
         network,
         forwards && !network.internal() ? view.forwarding(servers(List.of()), List.of()) : view);
   }
 
-  /** A user may have connected its container to further networks. */
+  /** Prefers the running container: a user may have connected it to further networks. */
   private void task(MemberRow row, Optional<Client> running, Optional<String> stack) {
     Client planned = Client.of(row);
     boolean wantsDetour = serve(running.orElse(planned), stack, withoutGateways(planned));
@@ -206,8 +204,8 @@ public final class Views {
   }
 
   /**
-   * @param named the nameservers that its user has asked for
-   * @return whether the engine's own answers are not good enough for it
+   * @param named the nameservers that the user has set for the container
+   * @return whether the container needs a detour
    */
   private boolean serve(Client client, Optional<String> stack, List<String> named) {
     NameView view = view(joined(client), stack).linking(client.links());
@@ -238,7 +236,7 @@ public final class Views {
     Set<NetworkId> on = joined(client).stream().map(NetworkRow::id).collect(Collectors.toSet());
     Optional<String> warning = hidden.wrong(on, catalog.zone(view));
     warning.ifPresent(troubles::add);
-    // A container of an older version goes on finding the neighbour that it has always found.
+    // Containers from an older version keep resolving the name as they always have.
     boolean wanted =
         warning.isPresent()
             || (detours.size() < MOST_DETOURS
@@ -251,7 +249,7 @@ public final class Views {
     return wanted && refuses();
   }
 
-  /** A task that does not run yet has only the servers of its spec here. */
+  /** Whether the first nameserver is not a gateway. Unknown, so false, for an unstarted task. */
   private boolean lacksGateway(Client client) {
     return (!client.task() || client.pid() > 0)
         && (client.dns().isEmpty() || withoutGateways(client).contains(client.dns().get(0)));
@@ -267,7 +265,7 @@ public final class Views {
                     new Detour(
                         client.pid(), at.getKey().id(), at.getValue(), at.getKey().gateway()));
     Zone zone = catalog.zone(view);
-    // The names of its own Compose project stay the engine's.
+    // The engine still resolves the names of the container's own Compose project.
     List<String> except =
         client.neighbours().stream().filter(name -> !zone.winners(name).isEmpty()).toList();
     detour.ifPresent(it -> detours.put(it, view.forwarding(List.of(it.engine()), except)));
@@ -290,7 +288,7 @@ public final class Views {
         && withoutGateways(client).isEmpty();
   }
 
-  /** A resolver that asked a gateway would ask the host's port 53. */
+  /** Drops gateways from the nameservers: forwarding to one would query the host's port 53. */
   private List<String> withoutGateways(Client client) {
     List<String> gateways = joined(client).stream().map(NetworkRow::gateway).toList();
     return ServerPair.withoutRelay(client.dns()).stream()
@@ -303,7 +301,7 @@ public final class Views {
     return open ? view.forwarding(servers(named), List.of()) : view;
   }
 
-  /** The container's, else the engine's, else the host's. The relays stand for the host's. */
+  /** Returns the container's nameservers, else the engine's. Relays, or none, mean the host's. */
   private List<String> servers(List<String> named) {
     boolean relayed = named.stream().anyMatch(server -> server.startsWith("169.254.187."));
     return usable(

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The names of one view with their addresses. Where several have a name, the asker's own stack
- * wins, even while its service has no task; equals answer in turn. Equal zones have equal names.
+ * The names of one view with their addresses. If several owners claim a name, the client's own
+ * stack wins, even while its service has no task. Ties share the name. Equal zones answer alike.
  */
 public final class Zone {
   private final NameView view;
@@ -30,12 +30,11 @@ public final class Zone {
     this.networks = networks;
   }
 
-  /** What a name stands for, in any case; none if it is unknown. */
+  /** Returns a name's addresses, ignoring case; none if it is unknown. */
   public List<String> addresses(String name) {
     return ZoneFiles.addresses(winners(name.toLowerCase(Locale.ROOT)));
   }
 
-  /** All of it. */
   public ZoneFiles files() {
     return files(names());
   }
@@ -48,8 +47,8 @@ public final class Zone {
   }
 
   /**
-   * The {@link ZoneFiles#parts} that may differ from those of an earlier zone of this view; one
-   * that has gone is empty. Nothing if the two have other networks.
+   * Returns the {@link ZoneFiles#parts} that may differ from an earlier zone, with empty text for a
+   * removed part. Returns empty if the zones have different views or networks, or have links.
    */
   public Optional<Map<Integer, String>> partsSince(Zone before) {
     if (!isLike(before) || !view.links().isEmpty()) {
@@ -76,20 +75,20 @@ public final class Zone {
   }
 
   /**
-   * The names of a zone's large networks that its own stack answers in another way.
+   * The names on large networks for which a zone's own stack overrides the shared zone.
    *
    * @param shared has some of that zone's networks
    */
   public record Overrides(Zone zone, Zone shared, Set<String> names) {
-    /** What must be answered before the shared zone is asked. */
+    /** Returns the names that the view's resolver answers itself, ahead of the shared one. */
     public ZoneFiles files() {
       return zone.filesBefore(shared, names);
     }
   }
 
   /**
-   * @param earlier saves the search among the names that have not changed since. Its names stay
-   *     while the stack claims them: the shared resolver may still have a rival that has gone
+   * @param earlier the last result, which limits the search to changed names. Its names stay while
+   *     the stack claims them, because the shared resolver may still hold a removed claim.
    */
   public Overrides overrides(Zone shared, Optional<Overrides> earlier) {
     Set<String> names = new TreeSet<>();
@@ -148,7 +147,7 @@ public final class Zone {
     return all;
   }
 
-  /** On several shared networks an owner has the addresses of the first one. */
+  /** Returns the best claims to a name. An owner on several networks counts on the first only. */
   List<Claim> winners(String name) {
     List<Claim> all = claims(view.links().getOrDefault(name, name));
     if (all.size() < 2) {

@@ -11,12 +11,12 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 
-/** Names as the texts that {@code dnsmasq} reads. */
+/** Formats names as the files that {@code dnsmasq} reads. */
 public final class ZoneFiles {
   private static final int ADDRESSES_OF_A_PART = 8;
   private static final int MOST_PARTS = 8_192;
 
-  /** So many of one name fit a DNS message. */
+  /** The most IPv6 addresses of one name that fit a DNS message. */
   private static final int MOST_IPV6_ADDRESSES = 2_000;
 
   private final Map<String, List<Claim>> answers;
@@ -35,12 +35,12 @@ public final class ZoneFiles {
     this.subnets = subnets;
   }
 
-  /** In the form of {@code /etc/hosts}. */
+  /** Returns all names in the format of {@code /etc/hosts}. */
   public String hosts() {
     return hosts(ip -> 0, part -> true).getOrDefault(0, "");
   }
 
-  /** The same in parts, by their numbers: a task changes one of them. */
+  /** Returns {@link #hosts()} split into numbered parts, so that one task changes only one. */
   public Map<Integer, String> parts() {
     return parts(part -> true);
   }
@@ -50,14 +50,14 @@ public final class ZoneFiles {
   }
 
   /**
-   * The part that has all lines of an address. For each line of a changed file dnsmasq searches all
-   * names, and for each file all other files: so parts are small, but not as small as can be.
+   * Returns the part that holds an address's lines. The size is a trade-off: dnsmasq searches all
+   * names for each line of a changed file, and all other files for each file.
    */
   static int part(String ip) {
     return (int) (Ipv4.parse(ip).orElse(0) / ADDRESSES_OF_A_PART % MOST_PARTS);
   }
 
-  /** Those of a name with these winners. */
+  /** Returns the addresses of a name with these winning claims. */
   static List<String> addresses(List<Claim> winners) {
     return winners.size() == 1
         ? winners.get(0).addresses()
@@ -97,8 +97,8 @@ public final class ZoneFiles {
   }
 
   /**
-   * For a resolver that knows by itself that a name has no IPv6 address: the lines of a {@code
-   * --servers-file} that keep it from passing on the names that have no address at present.
+   * Returns the {@code --servers-file} lines that keep names without a current address local. For a
+   * resolver that filters AAAA queries by itself.
    */
   public String withoutAddress() {
     StringBuilder text = new StringBuilder();
@@ -112,8 +112,8 @@ public final class ZoneFiles {
   }
 
   /**
-   * For a resolver that forwards: the lines that keep back all queries for known names, of whatever
-   * type. A silent nameserver would make them slow.
+   * Returns the lines that stop a forwarding resolver from forwarding queries of any type for known
+   * names. An unresponsive nameserver would make those slow.
    *
    * @param singleWords whether unknown names without a dot are forwarded
    * @param domains whether the other records of a user's name with a dot are forwarded

@@ -1,4 +1,4 @@
-/** Which container sees which names in mesh mode, and the files that tell a resolver. */
+/** Decides which container sees which DNS names in mesh mode, and formats the resolvers' files. */
 @NullMarked
 package dev.waggle.agent.core.names;
 

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What only the engine knows of its containers and networks, as far as the mesh must follow it.
+ * Facts about containers and networks that the mesh needs and only the engine knows.
  *
- * @param strangeMacs by IP address, the MAC addresses of tasks that do not follow from it
+ * @param strangeMacs the task MAC addresses that are not derived from the IP, by IP address
  * @param proxied where the host ports of containers on overlays lead
  * @param bridges the devices of the engine's own networks
  * @param troubles differences between tasks and the network table, each with what to do about it
@@ -29,7 +29,7 @@ public record Audit(
     List<String> troubles) {
   public static final Audit CLEAN = new Audit(Map.of(), List.of(), List.of(), List.of());
 
-  /** Sorted, so that the same facts are equal and give the same rules. */
+  /** Sorts the lists, so that the same facts are equal and give the same rules. */
   public Audit {
     strangeMacs = Map.copyOf(strangeMacs);
     proxied = proxied.stream().distinct().sorted(Comparator.comparing(Proxied::toString)).toList();
@@ -40,7 +40,7 @@ public record Audit(
   /** A port of a container, to which {@code docker-proxy} connects from the host. */
   public record Proxied(String ip, String protocol, int port) {}
 
-  /** What a running container has on one network. */
+  /** A running container's addresses on one network. */
   public record Endpoint(String ip, String mac) {}
 
   /**

@@ -13,9 +13,9 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
 /**
- * An immutable multiset in sorted shards. A changed bag shares all other shards with the one
- * before, so a change, and the comparison of the two, cost what differs. The order of the items
- * does not depend on how the bag came about.
+ * An immutable multiset in sorted shards. A changed bag shares its unchanged shards with the
+ * original, so changes and comparisons cost time only for the shards that differ. The order of the
+ * items does not depend on the order of changes.
  */
 public final class Bag<T> {
   private static final int SHARDS = 1024;
@@ -26,7 +26,7 @@ public final class Bag<T> {
   private final int size;
 
   /**
-   * An empty one.
+   * Creates an empty bag.
    *
    * @param key equal for the items that must share a shard
    * @param order under which only equal items tie
@@ -44,7 +44,7 @@ public final class Bag<T> {
   }
 
   /**
-   * @throws IllegalArgumentException if an item goes that is not there
+   * @throws IllegalArgumentException if a removed item is not in the bag
    */
   public Bag<T> changed(CollectionDiff<T> change) {
     if (change.isEmpty()) {
@@ -68,12 +68,12 @@ public final class Bag<T> {
     return shards.values().stream().flatMap(List::stream);
   }
 
-  /** The items with this key, among others. */
+  /** Returns the shard for this key. It may also hold items with other keys. */
   public List<T> shard(int of) {
     return numbered(number(of));
   }
 
-  /** The items with this key whose text is that one. The order must begin with that text. */
+  /** Finds the key's items whose text equals {@code wanted}. The bag must sort by that text. */
   public List<T> find(int of, Function<T, String> text, String wanted) {
     List<T> shard = shard(of);
     int from = CollectionDiff.firstFrom(shard, 0, one -> text.apply(one).compareTo(wanted) >= 0);
@@ -81,7 +81,7 @@ public final class Bag<T> {
         from, CollectionDiff.firstFrom(shard, from, one -> !text.apply(one).equals(wanted)));
   }
 
-  /** Hands over each shard that differs, as it was and as it is. */
+  /** Passes the old and the new version of each changed shard to {@code differing}. */
   public void compare(Bag<T> before, BiConsumer<List<T>, List<T>> differing) {
     if (equals(before)) {
       return;
@@ -101,7 +101,7 @@ public final class Bag<T> {
         });
   }
 
-  /** The items that have gone altogether, and those that are new, each once. */
+  /** Returns the distinct items that were entirely removed or newly added. */
   public CollectionDiff<T> since(Bag<T> before) {
     CollectionDiff<T> all = new CollectionDiff<>();
     compare(

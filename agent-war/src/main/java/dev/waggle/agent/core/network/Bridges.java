@@ -54,7 +54,7 @@ public interface Bridges {
     calls.run();
   }
 
-  /** The running containers on the site's networks that are no tasks, as serving members. */
+  /** Returns the running standalone containers on the site's networks, as serving members. */
   List<MemberRow> guests(Site site);
 
   /** Checks the running containers against the site. */
@@ -62,27 +62,27 @@ public interface Bridges {
     return Audit.CLEAN;
   }
 
-  /** How its containers resolve names; empty if the runtime has no resolver of its own. */
+  /** Returns the containers' DNS settings; empty if the runtime has no resolver of its own. */
   default Optional<DnsClients> dnsClients(Kept kept) {
     return Optional.empty();
   }
 
   /**
-   * Gives these tasks those names, and takes all others away. It may come from another thread, and
-   * neither waits for the runtime nor throws.
+   * Pins these names in the tasks' {@code /etc/hosts}, and removes all other pins. May be called on
+   * another thread. Never waits for the runtime, and never throws.
    */
   default void pinNames(Map<TaskId, List<PinnedName>> pins) {}
 
-  /** Whether the runtime has no firewall rules of its own, as an engine has. */
+  /** Whether the runtime, unlike a Docker Engine, installs no firewall rules of its own. */
   boolean needsFirewallRules();
 
   /**
-   * Tells, on any thread and maybe too often, that a network or its containers have changed. A
-   * watch that broke off begins again with the next {@link #keep}.
+   * Sets the listener for changes of a network or its containers. Calls come on any thread and may
+   * be spurious. A broken watch is resumed by the next {@link #keep}.
    */
   void watch(Runnable changed);
 
-  /** Tells, on any thread, that the watch broke off: the runtime may be restarting. */
+  /** Sets the listener, called on any thread, for a broken watch: the runtime may be restarting. */
   default void whenWatchBreaks(Runnable broken) {}
 
   /** Ends the watch; the bridges stay. */

@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 
 /** The difference between two collections. An item that is there twice counts twice. */
 public record CollectionDiff<T>(List<T> gone, List<T> come) {
-  /** An empty one, to be filled. */
+  /** Creates an empty, mutable diff. */
   public CollectionDiff() {
     this(new ArrayList<>(), new ArrayList<>());
   }
 
   /**
-   * Of two lists in the same order. It is quick where they share their objects. Lists that are not
-   * in that order give a larger change, but no wrong one.
+   * Diffs two lists sorted by {@code order}. Fast where they share objects. Unsorted lists give a
+   * larger diff, but still a correct one.
    *
-   * @param stale the items that go and come again although they are equal
+   * @param stale matches items to report as removed and added although they are unchanged
    */
   public static <T> CollectionDiff<T> between(
       List<T> before, List<T> after, Comparator<? super T> order, Predicate<? super T> stale) {
@@ -49,7 +49,6 @@ public record CollectionDiff<T>(List<T> gone, List<T> come) {
     return change;
   }
 
-  /** Without stale items. */
   public static <T> CollectionDiff<T> between(
       List<T> before, List<T> after, Comparator<? super T> order) {
     return between(before, after, order, item -> false);
@@ -59,21 +58,21 @@ public record CollectionDiff<T>(List<T> gone, List<T> come) {
     return gone.isEmpty() && come.isEmpty();
   }
 
-  /** What has gone, and what has come. */
+  /** Returns the removed and the added items. */
   public Stream<T> items() {
     return Stream.concat(gone.stream(), come.stream());
   }
 
-  /** Sorted, and without what goes and comes again. */
+  /** Returns a sorted diff without the items that are both removed and added. */
   public CollectionDiff<T> net(Comparator<? super T> order) {
     return between(sorted(gone, order), sorted(come, order), order);
   }
 
   /**
-   * A sorted list after this change.
+   * Returns the sorted list with this diff applied.
    *
    * @param order under which only equal items tie
-   * @throws IllegalArgumentException if the list lacks an item that goes
+   * @throws IllegalArgumentException if the list lacks a removed item
    */
   public List<T> applyTo(List<T> sorted, Comparator<? super T> order) {
     CollectionDiff<T> net = net(order);
@@ -103,7 +102,7 @@ public record CollectionDiff<T>(List<T> gone, List<T> come) {
     return Collections.unmodifiableList(all);
   }
 
-  /** The first position from {@code low} on that is reached; all later ones must be, too. */
+  /** Binary search for the first index from {@code low} that matches. All later ones must, too. */
   static <T> int firstFrom(List<T> sorted, int low, Predicate<T> reached) {
     int from = low;
     int to = sorted.size();

@@ -13,15 +13,15 @@ import java.util.Optional;
  * from one thread.
  */
 public interface DataPlane {
-  /** The reason of a network that is not ready yet though nothing is wrong. */
+  /** The reason given for a network that is not ready yet though nothing is wrong. */
   String UNDER_WAY = "it is being set up on this node";
 
   /**
-   * What came of a site.
+   * The result of applying a site.
    *
    * @param unready networks that no task can join now, each with the reason
    * @param troubles whatever else does not work, each with what to do about it
-   * @param guests containers on its networks that are no tasks
+   * @param guests the standalone containers on the site's networks
    * @param owesNames whether a resolver was busy and still has older names: apply the site again
    */
   record Result(
@@ -44,55 +44,52 @@ public interface DataPlane {
 
   NetworkForm form();
 
-  /**
-   * What this host lacks to carry any network, and what to type; empty if nothing. Changes nothing.
-   */
+  /** Describes what this host lacks for overlay networks, and the fix. Changes nothing. */
   Optional<String> lack();
 
   /** This node's public key for encrypted networks, made if need be; empty if it has no tunnel. */
   Optional<String> tunnelKey();
 
   /**
-   * Makes the host what the site says. A site without networks takes away all that was made for its
-   * swarm, and costs next to nothing where nothing was.
+   * Configures the host to match the site. A site without networks removes everything created for
+   * its swarm, and is cheap if there is nothing to remove.
    *
-   * @param repair whether to check the host and mend it; else what was done before is taken to be
-   *     there
-   * @throws NetworkFailure if the site is not in effect; it is applied again soon
+   * @param repair whether to verify and repair the host instead of trusting earlier calls
+   * @throws NetworkFailure if the site is not in effect; the caller retries soon
    */
   Result apply(Site site, boolean repair);
 
-  /** Tells, on any thread, that it is time to apply the site again. */
+  /** Sets the listener that is called, on any thread, when the site should be applied again. */
   void watch(Runnable changed);
 
   /**
    * Reads the runtime's containers again, for the next {@link #apply}. May be called on any thread,
-   * does not block, and tells on any thread when that is over.
+   * does not block, and runs {@code done} on any thread afterwards.
    */
   default void refresh(Runnable done) {
     done.run();
   }
 
   /**
-   * A standalone container that lacks the swarm's nameserver is about to start. May be called on
-   * any thread, and counts from the next {@link #apply} on.
+   * Announces the start of a standalone container that lacks the swarm's nameserver. May be called
+   * on any thread, and takes effect at the next {@link #apply}.
    *
-   * @param pid of its present run; 0 if it is stopped
+   * @param pid the container's current pid; 0 if it is stopped
    */
   default void expect(String container, long pid) {}
 
-  /** The engine has answered the request to start it, and has been read since. On any thread. */
+  /** Ends an {@link #expect}, once the start has returned and a refresh has run. Any thread. */
   default void started(String container) {}
 
   /**
-   * What an earlier node of another swarm still serves on this host, and what to do about it.
+   * Returns a warning if rules of another swarm's earlier node still serve ports on this host.
    *
-   * @param own empty if this node is in none
+   * @param own this node's swarm, if it is in one
    */
   default Optional<String> leftovers(Optional<ClusterId> own) {
     return Optional.empty();
   }
 
-  /** The agent ends. What works without it stays. */
+  /** Releases the agent's resources. Whatever works without the agent stays in place. */
   void close();
 }

@@ -25,7 +25,7 @@ public final class Devices {
     return TUNNELS + node.value().substring(0, OF_ID);
   }
 
-  /** Whether a device is one of this product's, of the kind with this prefix. */
+  /** Whether a device is one of Waggle's, of the kind with this prefix. */
   public static boolean is(String kind, String device) {
     return device.startsWith(kind) && device.length() == kind.length() + OF_ID;
   }

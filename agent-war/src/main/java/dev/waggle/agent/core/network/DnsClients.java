@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an engine knows of how its containers on overlay networks resolve names.
+ * The DNS settings of an engine's containers on overlay networks.
  *
- * @param nameservers of the engine's own configuration
- * @param containers its running tasks, and its present and former guests whether they run or not
+ * @param nameservers those in the engine's own configuration
+ * @param containers running tasks, and all standalone containers that are or were on an overlay
  */
 public record DnsClients(List<String> nameservers, List<Client> containers) {
   public DnsClients {
@@ -22,11 +22,11 @@ public record DnsClients(List<String> nameservers, List<Client> containers) {
   /**
    * One container.
    *
-   * @param id of its task; of a guest, that of the container
+   * @param id the task id, or the container id of a standalone container
    * @param pid of its first process; 0 unless it runs
    * @param dns the servers that it was created with
-   * @param wayOut whether it is on a network that is no overlay and not internal
-   * @param neighbours the names of the containers on such other networks
+   * @param wayOut whether it is on a network that is neither an overlay nor internal
+   * @param neighbours the names of the containers on its non-overlay networks
    * @param links by alias, the names of its {@code --link}s
    */
   public record Client(
@@ -45,7 +45,7 @@ public record DnsClients(List<String> nameservers, List<Client> containers) {
       links = Copies.of(links);
     }
 
-    /** As far as a row of the table tells. */
+    /** Builds a client from the network table alone, without asking the engine. */
     public static Client of(MemberRow member) {
       return new Client(
           member.id(),
@@ -62,7 +62,7 @@ public record DnsClients(List<String> nameservers, List<Client> containers) {
   }
 
   /**
-   * A container's place on one overlay network.
+   * A container's endpoint on one overlay network.
    *
    * @param ip empty if the engine chooses it at the start
    */

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The networks for which tasks have waited in vain. A network leaves the node's table with its last
- * task, and is not tried any more. If it were forgotten then, two broken nodes would pass a task
- * back and forth.
+ * The networks that recently failed to become ready for a task. A network leaves the node's table
+ * with its last task, and is not tried any more. If it were forgotten then, two broken nodes would
+ * pass a task back and forth.
  */
 public final class FailedNetworks {
   static final Duration REMEMBERED = Duration.ofMinutes(1);

@@ -34,9 +34,7 @@ public record HostAddresses(
       " is this node's own network: recreate the overlay with another --subnet";
   private static final Subnet LOOPBACK = Subnet.of("127.0.0.0/8");
 
-  /**
-   * A route to so much or more says nothing of where machines are, as that of a VPN to 10.0.0.0/8.
-   */
+  /** Routes this wide or wider, like a VPN's 10.0.0.0/8, do not show which subnets are in use. */
   private static final int WIDE = 8;
 
   private static final Pattern ENGINE = Pattern.compile("docker.*|br-[0-9a-f]{12}");
@@ -51,10 +49,10 @@ public record HostAddresses(
    */
   public record Owned(String device, String ip, Subnet subnet, int mtu) {}
 
-  /** The same for IPv6. */
+  /** An IPv6 address of a device. */
   public record OwnedIpv6(String device, String ip, int mtu) {}
 
-  /** Of a host without IPv6. */
+  /** For a host without IPv6. */
   public HostAddresses(List<Owned> addresses, List<Routed> routes, List<String> nameservers) {
     this(addresses, routes, nameservers, List.of());
   }
@@ -62,19 +60,19 @@ public record HostAddresses(
   /** Addresses that are reached through a device. */
   public record Routed(String device, Subnet subnet) {}
 
-  /** Whether other machines can reach it here: not so on loopback, nor behind NAT. */
+  /** Whether an external device has this address. False for loopback, or a NAT's public IP. */
   public boolean owns(String ip) {
     return outer().anyMatch(owned -> owned.ip().equals(ip)) || ipv6(ip).isPresent();
   }
 
-  /** Whether packets to it end on this host, gateways of overlays aside. */
+  /** Whether the address belongs to this host, not counting the gateways of overlays. */
   public boolean isLocal(String ip) {
     return owns(ip) || LOOPBACK.contains(Ipv4.parse(ip).orElse(0));
   }
 
   /**
-   * Of the device with this address, else of that of the default route. At most Ethernet's: large
-   * frames seldom get far.
+   * Returns the MTU of the device with this address, else of the default route's device. Capped at
+   * 1500, because jumbo frames seldom work end to end.
    */
   public int mtu(String ip) {
     Stream<Owned> ofDefault =
@@ -89,12 +87,12 @@ public record HostAddresses(
             .orElse(ETHERNET));
   }
 
-  /** Of the device of the default route. */
+  /** Returns the MTU of the default route's device. */
   public int uplinkMtu() {
     return mtu("0.0.0.0");
   }
 
-  /** The devices by which it reaches these addresses. */
+  /** Returns the devices through which the host reaches these addresses. */
   public Set<String> devicesTowards(List<String> ips) {
     return ips.stream()
         .flatMap(
@@ -107,7 +105,7 @@ public record HostAddresses(
         .collect(Collectors.toSet());
   }
 
-  /** Whether its route to the subnet is a blackhole, unreachable or prohibited. */
+  /** Whether the host's route to the subnet is a blackhole, unreachable or prohibited. */
   public boolean rejects(Subnet subnet) {
     return route(subnet).filter(route -> route.device().equals("*")).isPresent();
   }
@@ -119,7 +117,7 @@ public record HostAddresses(
         .max(Comparator.comparingInt(route -> route.subnet().length()));
   }
 
-  /** The addresses that other machines may see it by, beside this one. */
+  /** Returns the host's other addresses that other machines may see as its source. */
   public List<String> addressesBeside(String ip) {
     return Stream.concat(
             outer().filter(owned -> !INNER.matcher(owned.device()).matches()).map(Owned::ip),
@@ -133,14 +131,14 @@ public record HostAddresses(
         .toList();
   }
 
-  /** The subnets that the host needs for other ends than overlay networks, of whatever swarm. */
+  /** Returns the subnets that the host uses, except for the overlay networks of any swarm. */
   public List<Subnet> usedBesideOverlays() {
     return used(device -> Devices.is(Devices.BRIDGES, device));
   }
 
   /**
-   * The subnets that the host needs for other ends than these networks. A route that came after a
-   * network does not count for its subnet: the node would get none of its tasks any more.
+   * Returns the subnets that the host uses, except for these networks. An existing network's subnet
+   * is cut out of later routes, or the node would get no more tasks on that network.
    */
   public List<Subnet> used(Collection<NetworkId> networks) {
     Set<String> ours = networks.stream().map(Devices::bridge).collect(Collectors.toSet());
@@ -156,8 +154,8 @@ public record HostAddresses(
   }
 
   /**
-   * Those of these subnets that an overlay can overlap in mesh mode, where it is no route of the
-   * host: all but the engine's, since the engine refuses a second network on its addresses.
+   * Returns the used subnets that an overlay may overlap in mesh mode, where it adds no host route.
+   * That excludes the engine's subnets, on which the engine refuses a second network.
    */
   public List<Subnet> sharable(List<Subnet> used) {
     List<Subnet> engines =
@@ -202,8 +200,8 @@ public record HostAddresses(
   }
 
   /**
-   * The networks that would cut the host off from a part of its own in local mode, each with the
-   * reason. One that is there already stays: a route that comes later stops no task.
+   * Returns the networks whose subnets would shadow the host's own in local mode, with the reasons.
+   * An existing network is exempt, so that a route added later stops no task.
    */
   public Map<NetworkId, String> clashes(List<NetworkRow> networks) {
     Map<NetworkId, String> clashes = new HashMap<>();
@@ -220,7 +218,7 @@ public record HostAddresses(
     return clashes;
   }
 
-  /** The same for IPv6, where an engine makes each subnet a route of the host in both modes. */
+  /** Like {@link #clashes}, for IPv6, where the engine adds a host route in both modes. */
   public Map<NetworkId, String> ipv6Clashes(List<NetworkRow> networks) {
     Map<NetworkId, String> clashes = new HashMap<>();
     for (NetworkRow network : networks) {

@@ -18,13 +18,13 @@ public final class IdleNetworks {
   private IdleNetworks() {}
 
   /**
-   * The site with its idle networks named, and without ingress if all else is idle.
+   * Returns the site with its idle networks marked, and without ingress if all else is idle.
    *
    * @param awaited the networks that a client is putting a container on
    */
   public static Site marked(Site site, Set<NetworkId> awaited) {
     NetworkTable table = site.table();
-    // The node that maintains a shared kernel does not hear the clients of the others.
+    // On a shared kernel nothing is idle: this node does not see other nodes' attach requests.
     if (table.nodes().stream()
         .filter(Machine.has(site))
         .anyMatch(node -> node.reachable() && !node.id().equals(site.self()))) {

@@ -16,7 +16,7 @@ public final class Machine {
 
   private Machine() {}
 
-  /** This node first, then the others here. */
+  /** Returns the nodes on this machine, this node first. */
   public static List<NodeId> nodes(Site site) {
     return Stream.concat(
             Stream.of(site.self()),
@@ -25,7 +25,7 @@ public final class Machine {
         .toList();
   }
 
-  /** The members of those nodes. */
+  /** Returns the members on this machine. */
   public static List<MemberRow> members(Site site) {
     Set<NodeId> here = new HashSet<>(nodes(site));
     List<MemberRow> own = new ArrayList<>();
@@ -37,7 +37,7 @@ public final class Machine {
     return own;
   }
 
-  /** Those that are no guests. */
+  /** Returns the members on this machine that are tasks, not standalone containers. */
   public static List<MemberRow> tasks(Site site) {
     return members(site).stream().filter(member -> member.service().isPresent()).toList();
   }
@@ -48,7 +48,7 @@ public final class Machine {
     return node -> node.address().startsWith(LOOPBACK) || own.contains(node.address());
   }
 
-  /** Also while the table does not say. */
+  /** Whether this node has a loopback address. Also true while the table lacks this node. */
   public static boolean isOnLoopback(Site site) {
     return address(site).allMatch(own -> own.startsWith(LOOPBACK));
   }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** How far this node can rely on the members of each service, on each of its networks. */
+/** Ranks each service's members on each network by how reliably this node can reach them. */
 final class MemberRanks {
   private final Map<NodeId, NodeRow> nodes = new HashMap<>();
   private final Map<NetworkId, NetworkRow> networks = new HashMap<>();
@@ -50,8 +50,8 @@ final class MemberRanks {
   }
 
   /**
-   * The positions of the serving members that have ended or may be beaten. It ranks them, and of
-   * the others only as many as it takes to beat them.
+   * Returns the indexes of the serving members that have ended or may be outranked. Ranks those,
+   * and only as many other members as it takes to find a better one.
    */
   List<Integer> suspects(List<MemberRow> members, Set<String> ended) {
     Set<NodeId> shaky =
@@ -99,7 +99,7 @@ final class MemberRanks {
     }
   }
 
-  /** False only if {@link #rank} vouches for its members on every network. */
+  /** False only if {@link #rank} gives the node's members the best rank on every network. */
   private boolean isShaky(NodeRow node) {
     return node.doubted()
         || !node.broken().isEmpty()
@@ -117,7 +117,7 @@ final class MemberRanks {
     }
   }
 
-  /** Whether its service has a better member on that network. */
+  /** Whether the member's service has a better member on that network. */
   boolean isBeaten(MemberRow member, NetworkId network) {
     return rank(member, network) != best.get(group(member, network));
   }
@@ -155,7 +155,8 @@ final class MemberRanks {
     if (!node.id().equals(self) && (!reach.leadsTo(node, network) || (lacksNetwork && !here))) {
       return Rank.UNREACHABLE;
     }
-    // No other container can stand in for a guest. This machine's table is this node's.
+    // Standalone containers are never doubted: nothing can replace them. For local tasks this
+    // node's own view counts, not the leader's.
     return member.service().isPresent() && (here ? blind : node.doubted())
         ? Rank.DOUBTED
         : Rank.VOUCHED_FOR;

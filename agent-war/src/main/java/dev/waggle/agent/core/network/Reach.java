@@ -5,11 +5,11 @@ import dev.waggle.protocol.network.NodeRow;
 import java.util.Map;
 
 /**
- * What a node has found out by itself about the ways to other machines, by their addresses. Of a
- * machine that is not named, the leader's word counts.
+ * The results of this node's probes of other machines, by machine address. For a machine without an
+ * entry, the leader's view applies.
  *
- * @param overlay whether networks without encryption reach it
- * @param tunnel whether encrypted networks do
+ * @param overlay whether unencrypted networks reach the machine
+ * @param tunnel whether encrypted networks reach it
  */
 public record Reach(Map<String, Boolean> overlay, Map<String, Boolean> tunnel) {
   public static final Reach UNKNOWN = new Reach(Map.of(), Map.of());

@@ -9,10 +9,10 @@ import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 
 /**
- * What is to be in effect on one node.
+ * The desired network state of one node.
  *
- * @param table the leader's, with only the networks that something needs, and with no member
- *     serving that this node knows to be gone
+ * @param table the leader's table, reduced to the networks in use. Members that this node knows to
+ *     be gone are not marked as serving.
  * @param idle attachable networks that get no bridge, and keep one only for a stopped container
  */
 public record Site(ClusterId swarm, NodeId self, NetworkTable table, List<NetworkId> idle) {
@@ -20,7 +20,6 @@ public record Site(ClusterId swarm, NodeId self, NetworkTable table, List<Networ
     idle = List.copyOf(idle);
   }
 
-  /** With no idle network. */
   public Site(ClusterId swarm, NodeId self, NetworkTable table) {
     this(swarm, self, table, List.of());
   }
@@ -34,7 +33,7 @@ public record Site(ClusterId swarm, NodeId self, NetworkTable table, List<Networ
     return table.networks().stream().filter(row -> !idle.contains(row.id())).toList();
   }
 
-  /** This node's guests, as far as the table knows them. */
+  /** Returns this node's standalone containers, as far as the table knows them. */
   public List<MemberRow> guests() {
     return table.members().stream()
         .filter(member -> member.service().isEmpty() && member.node().equals(self))

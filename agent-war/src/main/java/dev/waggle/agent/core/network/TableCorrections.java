@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a node knows better than the table that it was told. */
+/** Adjusts the leader's network table with what the node knows locally. */
 public final class TableCorrections {
   private TableCorrections() {}
 
-  /** Without ingress while nothing uses any network: such a swarm leaves its hosts alone. */
+  /** Drops ingress while no network is in use, so that such a swarm leaves its hosts untouched. */
   public static NetworkTable needed(NetworkTable table) {
     boolean idle =
         table.members().isEmpty()
@@ -26,15 +26,14 @@ public final class TableCorrections {
     return idle ? table.withNetworks(List.of()) : table;
   }
 
-  /** Without these networks. */
   public static NetworkTable without(NetworkTable table, Set<NetworkId> networks) {
     return table.withNetworks(
         table.networks().stream().filter(row -> !networks.contains(row.id())).toList());
   }
 
   /**
-   * The ids of this node's tasks that get no more connections. A service's last task waits for the
-   * leader's word: the order to stop can overtake the table in which its successor serves.
+   * The ids of this node's tasks that get no more connections. A service's last task stays until
+   * the leader drains it: the order to stop can overtake the table in which its successor serves.
    */
   public static Set<String> gone(NetworkTable table, Set<String> ended, Set<String> stopping) {
     if (stopping.isEmpty()) {
@@ -54,11 +53,11 @@ public final class TableCorrections {
   }
 
   /**
-   * With only those members serving that are the best of their service, on each network by itself.
-   * So its last tasks stay in spite of doubt or silence: it may be the check that gets lost. A
+   * Returns the table in which only a service's best-ranked members serve, per network. So its last
+   * tasks keep serving even if doubted or unreachable, since the probe itself may be at fault. A
    * member that serves on only some of its networks gets a second row for the others.
    *
-   * @param ended ids of this node's tasks, which never serve
+   * @param ended ids of this node's ended tasks, which never serve
    * @param blind whether this node's engine does not answer
    */
   public static NetworkTable living(Site site, Set<String> ended, boolean blind, Reach reach) {
@@ -95,7 +94,7 @@ public final class TableCorrections {
     } else if (rest.stream().noneMatch(at -> ranks.knows(at.network()))) {
       rows.add(member.withDuty(Duty.LEAVING));
     } else if (ranks.isHere(member)) {
-      rows.add(member); // the rules for this machine's containers need it in one piece
+      rows.add(member); // the rules for local containers need a single row
     } else {
       rows.add(member.withAddresses(rest));
       rows.add(member.withId(member.id() + "/cut").withAddresses(cut).withDuty(Duty.LEAVING));

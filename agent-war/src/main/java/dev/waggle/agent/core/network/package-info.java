@@ -1,3 +1,3 @@
-/** What a node makes of the network table, and the ports through which it takes effect. */
+/** A node's view of the network table, and the interfaces that apply it to the host. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.network;

@@ -8,11 +8,11 @@ import dev.waggle.protocol.Fence;
 import java.util.Optional;
 
 /**
- * What the shell has to do, in the order given. Stores are durable before what comes after them is
- * begun; {@link Unwritten} says what goes on when nothing can be stored.
+ * A side effect that the agent's loop must perform, in the order given. A store is durable before
+ * any later effect starts. {@link Unwritten} decides what may proceed while the disk fails.
  */
 public sealed interface Effect {
-  /** Whether it is something to write down. */
+  /** Whether this effect changes the task store on disk. */
   default boolean isKept() {
     return this instanceof Store || this instanceof Forget || this instanceof StoreFence;
   }
@@ -26,7 +26,7 @@ public sealed interface Effect {
   /** Keep the highest fence on disk; none after leaving a swarm. */
   record StoreFence(Optional<Fence> fence) implements Effect {}
 
-  /** Let the engine do an action; its end is told to {@link NodeTasks#finished}. */
+  /** Run an action on the engine, and report its outcome to {@link NodeTasks#finished}. */
   record Begin(LocalTask task, TaskAction action) implements Effect {}
 
   /** Stop and delete a container that carries this node's label and belongs to no task of it. */
@@ -35,7 +35,7 @@ public sealed interface Effect {
   /** Stop and delete a container of a node that is no longer part of the swarm. */
   record RemoveOrphan(NodeId node, TaskId task) implements Effect {}
 
-  /** Break off what is under way for a task; its end is still told. */
+  /** Cancel the task's running action. Its outcome is still reported. */
   record Cancel(TaskId task) implements Effect {}
 
   /** End the session and open another one: a message is missing. */

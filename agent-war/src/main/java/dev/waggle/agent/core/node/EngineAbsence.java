@@ -5,11 +5,11 @@ import dev.waggle.protocol.NodeFaults;
 import java.util.List;
 
 /**
- * Whether the node can vouch for its containers. An engine that is back does not make it so at
- * once: what has ended meanwhile must be seen and reported first.
+ * Tracks whether the node's view of its containers is reliable. After an engine outage it is not,
+ * until the containers that exited meanwhile have been inspected and reported.
  */
 public final class EngineAbsence {
-  /** For the containers to be inspected, and their ends to reach the leader. */
+  /** Milliseconds allowed for inspecting the containers and reporting their exits. */
   private static final long REPORTS_TAKE = 1_000;
 
   private boolean answers = true;
@@ -17,7 +17,7 @@ public final class EngineAbsence {
   private long vouchesAtMillis = Long.MIN_VALUE;
 
   /**
-   * The engine has not answered.
+   * Records that the engine has not answered.
    *
    * @param isGone whether it refuses connections, and does not keep containers through a restart
    */
@@ -36,7 +36,7 @@ public final class EngineAbsence {
     gone = false;
   }
 
-  /** The engine has said which containers run. */
+  /** Records that the engine has listed its running containers. */
   public void listed(long nowMillis) {
     if (answers) {
       vouchesAtMillis = Math.min(vouchesAtMillis, nowMillis + REPORTS_TAKE);

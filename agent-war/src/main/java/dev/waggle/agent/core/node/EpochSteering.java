@@ -33,18 +33,18 @@ public final class EpochSteering {
   private long noteAtMillis = Long.MIN_VALUE;
 
   /**
-   * Whom the session asks from now on.
+   * The managers that the session may use from now on.
    *
-   * @param turnTo if the node goes back: the session ends, and only this manager is known
-   * @param effects what is to be stored then
+   * @param turnTo set if the node goes back to an earlier epoch: it then knows only this manager
+   * @param effects the changes to store in that case
    */
   public record Choice(Follows follows, Optional<ManagerAddress> turnTo, List<Effect> effects) {}
 
   /**
    * The epoch that the node names when it asks for a session; empty if any will do. A manager of a
-   * later epoch opens none.
+   * later epoch refuses the session.
    *
-   * @param byAddress the exceptions
+   * @param byAddress overrides for single managers, by address
    */
   public record Follows(OptionalLong usual, Map<String, OptionalLong> byAddress) {
     public static final Follows ANY = new Follows(OptionalLong.empty(), Map.of());
@@ -58,7 +58,7 @@ public final class EpochSteering {
     this.tasks = tasks;
   }
 
-  /** A manager of that later epoch answers. */
+  /** Records that a manager of a later epoch has answered. */
   public void offered(long epoch, ManagerAddress by, Tick now) {
     offers.put(by.addr(), epoch);
     if (refusal(epoch).isEmpty()) {
@@ -67,7 +67,7 @@ public final class EpochSteering {
     }
   }
 
-  /** The leader of the session has spoken. Returns its epoch if it is time to note that on disk. */
+  /** Records a message from the leader. Returns its epoch if it is time to save that to disk. */
   public OptionalLong heard(Tick now) {
     Optional<Fence> held = tasks.work().highest().filter(any -> tasks.sequence() > 0);
     if (held.isEmpty() || now.millis() < noteAtMillis) {
@@ -82,7 +82,7 @@ public final class EpochSteering {
     return now.millis() >= readAtMillis || inSwarm != refused.isPresent();
   }
 
-  /** Takes the refusals and the pending call from the disk. Both are empty outside a swarm. */
+  /** Sets the refused and the pending restores from the disk. Both are empty outside a swarm. */
   public void read(
       Optional<RefusedRestores> refusals, Optional<RestoredManager> pending, Tick now) {
     readAtMillis = now.millis() + READ_MILLIS;
@@ -94,7 +94,7 @@ public final class EpochSteering {
   }
 
   /**
-   * Decides whom to ask, and lowers the fence if the node goes back.
+   * Picks the managers to follow. Lowers the fence if the node goes back to an earlier epoch.
    *
    * @param ownEpoch of the node's identity; empty outside a swarm
    */
@@ -151,7 +151,7 @@ public final class EpochSteering {
         : Optional.empty();
   }
 
-  /** A swarm that was made anew on this node is followed at once, unless the node goes back. */
+  /** A swarm recreated on this node is followed at once, unless that restore was refused. */
   private OptionalLong followed(Optional<Long> ownEpoch, Tick now) {
     OptionalLong only = tasks.follows(now);
     boolean madeHere =
@@ -172,7 +172,7 @@ public final class EpochSteering {
     return refused.flatMap(all -> all.of(epoch));
   }
 
-  /** What the leader is told of a refused restore. */
+  /** Returns the status note that tells the leader of a refused restore. */
   public Optional<String> remark(Instant now) {
     return refused.flatMap(all -> all.remark(now));
   }

@@ -32,14 +32,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * All tasks of this node: takes what the managers, the engine and the clock tell, and says what is
- * to be done. Confined to the thread of its owner; the same calls give the same effects.
+ * The state of all tasks on this node. It turns events from the managers, the engine and the clock
+ * into effects. Deterministic, and confined to the thread of its owner.
  */
 public final class NodeTasks {
   /** How often the engine is asked which containers there are. */
   public static final long LIST_MILLIS = 60_000;
 
-  /** How often it is asked which of them run: nothing is left to what it tells unasked. */
+  /** How often running containers are polled, in case an engine event was lost. */
   public static final long POLL_MILLIS = 10_000;
 
   private final SortedMap<TaskId, TaskRunner> runners = new TreeMap<>();
@@ -54,11 +54,7 @@ public final class NodeTasks {
   private AssignedWork work;
   private Optional<Fence> refused = Optional.empty();
 
-  /**
-   * Begins with what the process before this one kept.
-   *
-   * @param highest the highest fence that was taken
-   */
+  /** Starts from the highest fence and the tasks that the previous process has saved. */
   public NodeTasks(Optional<Fence> highest, Collection<LocalTask> kept) {
     Map<TaskId, AssignedTask> assigned = new TreeMap<>();
     for (LocalTask task : kept) {
@@ -70,20 +66,20 @@ public final class NodeTasks {
     work = AssignedWork.resumed(highest, assigned);
   }
 
-  /** Takes up all kept tasks; called once, before anything else. */
+  /** Resumes the saved tasks. Call it once, before anything else. */
   public List<Effect> resume(Tick now) {
     List<Effect> effects = new ArrayList<>();
     runners.values().forEach(runner -> runner.step(now, effects, outbox));
     return effects;
   }
 
-  /** Tasks of which the engine has a container with this node's label. */
+  /** Takes the tasks that have containers with this node's label, and removes unknown ones. */
   public List<Effect> found(Collection<TaskId> containers) {
     strays.addAll(containers);
     return removeStrays();
   }
 
-  /** Containers that the engine has with the labels of other nodes, in place of what was known. */
+  /** Replaces the list of other nodes' containers on this engine. */
   public List<Effect> foundBeside(Map<NodeId, Set<TaskId>> containers) {
     return orphans.found(containers, runners.keySet());
   }
@@ -93,14 +89,14 @@ public final class NodeTasks {
     return orphans.nodes();
   }
 
-  /** Of those, these are no longer part of the swarm. */
+  /** Removes the containers of nodes that the leader reports as gone from the swarm. */
   public List<Effect> gone(NodesGone told) {
     return AssignmentReducer.isAdmitted(work, told.fence())
         ? orphans.gone(told.nodes(), runners.keySet())
         : List.of();
   }
 
-  /** A session begins: every status is to be told again. */
+  /** Starts a new session, in which every status is reported again. */
   public void sessionStarted() {
     work = work.inNewSession();
     for (TaskRunner runner : runners.values()) {
@@ -108,7 +104,7 @@ public final class NodeTasks {
     }
   }
 
-  /** What the leader says on the stream of a session about what is to run here. */
+  /** Handles a message from the session's assignment stream. */
   public List<Effect> told(ManagerMessage message, Tick now) {
     if (message instanceof ManagerMessage.Complete complete) {
       return assigned(complete.set(), now);
@@ -125,19 +121,19 @@ public final class NodeTasks {
     return List.of(); // all else is not about tasks
   }
 
-  /** The complete set of a session. */
+  /** Applies the complete set with which a session starts. */
   public List<Effect> assigned(AssignmentSet set, Tick now) {
     List<Effect> effects = new ArrayList<>(reduced(AssignmentReducer.apply(work, set), now));
     effects.addAll(removeStrays());
     return effects;
   }
 
-  /** What changed after it. */
+  /** Applies an incremental change. */
   public List<Effect> assigned(AssignmentChange change, Tick now) {
     return reduced(AssignmentReducer.apply(work, change), now);
   }
 
-  /** The node is in no swarm any more: everything goes, and what the swarm was is forgotten. */
+  /** Withdraws all tasks and forgets the swarm, after the node has left it. */
   public List<Effect> left(Tick now) {
     List<Effect> effects = new ArrayList<>();
     for (TaskRunner runner : List.copyOf(runners.values())) {
@@ -151,8 +147,8 @@ public final class NodeTasks {
   }
 
   /**
-   * Forgets what was kept and cannot be this node's, as files may say that were damaged before they
-   * had checksums. Nothing is stopped: the managers name again what is to run here.
+   * Drops saved tasks and fences of another node or swarm. They come from corrupt files of versions
+   * without checksums. Nothing is stopped: the managers resend what should run here.
    */
   public List<Effect> disown(NodeId self, ClusterId swarm) {
     List<Effect> effects = new ArrayList<>();
@@ -172,9 +168,7 @@ public final class NodeTasks {
     return effects;
   }
 
-  /**
-   * The nodes that tasks were kept of which nobody has withdrawn; one, unless files are damaged.
-   */
+  /** Returns the node ids of all tasks that are not withdrawn: one, unless files are corrupt. */
   public Set<NodeId> nodes() {
     return runners.values().stream()
         .map(TaskRunner::task)
@@ -183,7 +177,7 @@ public final class NodeTasks {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** An action that was begun has ended. */
+  /** Handles the outcome or progress of an action. */
   public List<Effect> finished(TaskId task, TaskAction action, StepOutcome outcome, Tick now) {
     List<Effect> effects = new ArrayList<>();
     TaskRunner runner = runners.get(task);
@@ -200,7 +194,7 @@ public final class NodeTasks {
     return effects;
   }
 
-  /** The engine shows a container, or shows that there is none, unasked. */
+  /** Handles an inspection result that no action requested. Empty means no container. */
   public List<Effect> seen(TaskId task, Optional<ContainerView> container, Tick now) {
     List<Effect> effects = new ArrayList<>();
     TaskRunner runner = runners.get(task);
@@ -211,10 +205,10 @@ public final class NodeTasks {
   }
 
   /**
-   * The tasks whose containers are to be checked closely: those that start, those that do not run
-   * well, and those that have ended and run all the same.
+   * Returns the tasks to inspect: those that are starting, those that should run but are stopped or
+   * unhealthy, and those that have ended but whose container runs.
    *
-   * @param running tasks whose containers run, and whether they do so without being known to be ill
+   * @param running for each task with a running container, false if it is known to be unhealthy
    */
   public List<TaskId> doubtful(Map<TaskId, Boolean> running) {
     return runners.values().stream()
@@ -228,7 +222,7 @@ public final class NodeTasks {
         .toList();
   }
 
-  /** Time has passed: what waited for it goes on. */
+  /** Advances the tasks whose retry delay has passed. */
   public List<Effect> tick(Tick now) {
     List<Effect> effects = new ArrayList<>();
     runners.values().forEach(runner -> runner.step(now, effects, outbox));
@@ -243,24 +237,24 @@ public final class NodeTasks {
         .min();
   }
 
-  /** The leader of the session has spoken. */
+  /** Records a message from the session's leader. */
   public void heard() {
     if (work.sequence().isPresent()) {
       followed.led();
     }
   }
 
-  /** A manager answers that is in a later epoch of the swarm than this node follows. */
+  /** Records that a manager of a later epoch has refused the session. */
   public void refusedByLaterEpoch(Tick now) {
     followed.refused(now.millis());
   }
 
-  /** The later epoch that has answered is not to be followed. */
+  /** Cancels the pending switch to a later epoch. */
   public void stayInEpoch() {
     followed.led();
   }
 
-  /** Lowers the fence to the start of that epoch. No task stops before its leader has spoken. */
+  /** Lowers the fence to that epoch's start. No task stops until its leader sends assignments. */
   public List<Effect> goBack(long epoch) {
     Optional<Fence> start = work.highest().map(held -> new Fence(held.swarm(), epoch, 0, 0));
     work = AssignedWork.resumed(start, work.tasks());
@@ -273,14 +267,13 @@ public final class NodeTasks {
     return followed.only(work.highest(), now.millis());
   }
 
-  /** Why this node wants no task: the leader may give out the addresses and ports of these. */
+  /** Refuses tasks while an earlier epoch's still run: their addresses and ports may be reused. */
   public Optional<String> whyNotReady() {
     return ofEarlierEpoch.stream().anyMatch(runners::containsKey)
         ? Optional.of("the node is stopping containers that the restored swarm does not know")
         : Optional.empty();
   }
 
-  /** What is to be told to the managers. */
   public StatusOutbox outbox() {
     return outbox;
   }
@@ -290,24 +283,21 @@ public final class NodeTasks {
     return work.sequence().orElse(0);
   }
 
-  /** The fence that is held, while the leader speaks from below it. */
+  /** Returns the held fence if the leader's last assignment was refused as stale. */
   public Optional<Fence> refused() {
     return refused;
   }
 
-  /** A task that is kept. */
   public Optional<LocalTask> task(TaskId id) {
     return Optional.ofNullable(runners.get(id)).map(TaskRunner::task);
   }
 
-  /** All tasks that are kept, by id. */
   public SortedMap<TaskId, LocalTask> tasks() {
     SortedMap<TaskId, LocalTask> tasks = new TreeMap<>();
     runners.forEach((id, runner) -> tasks.put(id, runner.task()));
     return tasks;
   }
 
-  /** What the managers want, as far as they have said. */
   public AssignedWork work() {
     return work;
   }

@@ -13,20 +13,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What other nodes have on this node's engine. It is left alone, since they may live: on one engine
- * there may be several nodes of this swarm, and others of another. Only when the managers say that
- * such a node is gone from the swarm, as a former self of this one may be, nobody else is left to
- * remove its containers. Those of tasks that this node still stops itself, each in its own time,
- * are no orphans.
+ * Tracks other nodes' containers on this node's engine. They are left alone, because several nodes
+ * of any swarm may share an engine. They are removed only when the managers report their node as
+ * gone, as with this node's former id. Tasks that this node is still stopping itself are exempt, so
+ * that they keep their grace period.
  */
 final class Orphans {
   private final SortedMap<NodeId, Set<TaskId>> beside = new TreeMap<>();
   private final SortedSet<NodeId> gone = new TreeSet<>();
 
   /**
-   * What the engine has, in place of what was known; what should be gone is removed again.
+   * Replaces the known containers, and repeats the removals that are still needed.
    *
-   * @param own tasks that this node looks after
+   * @param own the tasks that this node manages
    */
   List<Effect> found(Map<NodeId, Set<TaskId>> containers, Set<TaskId> own) {
     beside.clear();

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** One task: at most one action of the engine is under way for it at any time. */
+/** Drives one task. At most one engine action runs for it at a time. */
 final class TaskRunner {
-  /** How long to wait after an error that may pass; unbounded in number, without back-off. */
+  /** The delay after a temporary error. Retries are unlimited and have no backoff. */
   static final long RETRY_MILLIS = 1_000;
 
   /**
-   * How long a state that a task passes through waits for company on its way to the managers: each
-   * report costs them an entry of the log. SwarmKit's dispatcher gathers them, too.
+   * How long the report of a transient state is delayed, to batch it with later ones. Each report
+   * costs the managers a log entry. SwarmKit's dispatcher batches statuses, too.
    */
   static final long PASSING_MILLIS = 250;
 
@@ -42,10 +42,10 @@ final class TaskRunner {
     this.engine = EngineView.before(task.state());
   }
 
-  /** A task that this node did not have; its state is what the managers know of it. */
+  /** Creates the runner of a newly assigned task, starting from the managers' status. */
   static TaskRunner begin(AssignedTask assigned) {
     TaskStatus known = assigned.task().status();
-    // The managers reject a task that they evict, and take this node's word for its end.
+    // The managers mark an evicted task REJECTED, but it may run until this node stops it.
     boolean mayRun =
         known.state() == TaskState.REJECTED
             && !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
@@ -69,7 +69,7 @@ final class TaskRunner {
     boolean preparing = underWay.filter(TaskAction.Prepare.class::isInstance).isPresent();
     outdated |= preparing && !assigned.registryAuth().equals(task.assigned().registryAuth());
     boolean mustStop = !assigned.desiredState().isBefore(TaskState.SHUTDOWN);
-    // After its pull it would create the container under the old guard.
+    // Cancel the prepare, or it would create the container under the old data guard.
     boolean newGuard = preparing && !assigned.data().equals(task.assigned().data());
     change(task.withAssigned(assigned), mustStop || newGuard, now, effects, outbox);
   }
@@ -88,7 +88,7 @@ final class TaskRunner {
     }
   }
 
-  /** The engine shows something unasked. That there is nothing is believed only when asked for. */
+  /** Handles an inspection by the watch. A missing container is rechecked before it counts. */
   void seen(
       Optional<ContainerView> container, Tick now, List<Effect> effects, StatusOutbox outbox) {
     if (container.isPresent()) {
@@ -100,7 +100,7 @@ final class TaskRunner {
     step(now, effects, outbox);
   }
 
-  /** Whether the task is gone for good. */
+  /** Handles an action's outcome. Returns true if the task was removed and can be forgotten. */
   boolean finished(
       TaskAction action, StepOutcome outcome, Tick now, List<Effect> effects, StatusOutbox outbox) {
     if (!underWay.equals(Optional.of(action))) {
@@ -121,7 +121,7 @@ final class TaskRunner {
       if (!(action instanceof TaskAction.Accept)) {
         engine = engine.showing(done.container());
       }
-      // What a start shows at its end is as good as a check; later changes are told by the watch.
+      // A start's result counts as an inspection. The watch reports later changes.
       awaited |= action instanceof TaskAction.Await || action instanceof TaskAction.Start;
     } else if (!brokenOff) {
       notBefore = OptionalLong.of(now.millis() + RETRY_MILLIS);
@@ -133,7 +133,7 @@ final class TaskRunner {
     return false;
   }
 
-  /** Goes on as far as it can without the engine, then begins what the engine has to do. */
+  /** Advances the state as far as possible without the engine, then starts the next action. */
   void step(Tick now, List<Effect> effects, StatusOutbox outbox) {
     if (underWay.isPresent()) {
       return;
@@ -153,13 +153,13 @@ final class TaskRunner {
       underWay = Optional.of(action);
       effects.add(new Effect.Begin(task, action));
     } else {
-      outbox.hurry(task.id(), now.millis()); // it rests here: the managers' word may be next
+      outbox.hurry(task.id(), now.millis()); // a stable state, which the managers may wait for
     }
   }
 
   private TaskStatus statusAfter(TaskAction action, StepOutcome outcome, Tick now) {
     if (task.state().isTerminal()) {
-      return task.status(); // it has ended, whatever became of its container since
+      return task.status(); // a terminal status never changes
     }
     boolean stopped =
         action instanceof TaskAction.Stop
@@ -198,7 +198,7 @@ final class TaskRunner {
     tell(outbox, now.millis() + wait);
   }
 
-  /** Tells the status, unless no manager names the task any more. */
+  /** Queues the status for the managers, unless the task is withdrawn. */
   void tell(StatusOutbox outbox, long dueMillis) {
     if (!task.withdrawn()) {
       outbox.put(task.id(), task.status(), dueMillis);

@@ -3,9 +3,9 @@ package dev.waggle.agent.core.node;
 import java.time.Instant;
 
 /**
- * The moment at which something is told to the core.
+ * The time at which an event is passed to the core.
  *
- * @param millis of a clock that never goes back; all waiting is counted in it
- * @param wallClock only written into statuses, for people
+ * @param millis monotonic time, used for all delays
+ * @param wallClock used only for the timestamps in statuses
  */
 public record Tick(long millis, Instant wallClock) {}

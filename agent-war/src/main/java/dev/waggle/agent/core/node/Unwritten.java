@@ -15,10 +15,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Effects on their way past the disk: of what is to be kept the newest version of each thing, and
- * what must not be begun before that is written. A disk that takes nothing holds up tasks that it
- * does not know, for a while. Those that it knows go on, from whatever state it has of them; and so
- * does what ends something, for that may be what fills the disk.
+ * Buffers effects until the disk has them: the newest version of each pending write, and the
+ * actions that must wait for those writes. While writes fail, tasks that are not on disk yet are
+ * held back for a limited time. Tasks already on disk proceed. So do stops and removals, which may
+ * free the disk.
  */
 public final class Unwritten {
   /** How long a task is held up before it is left to other nodes. */
@@ -32,11 +32,7 @@ public final class Unwritten {
 
   private record Held(Effect.Begin begin, long sinceMillis) {}
 
-  /**
-   * Nothing is on its way yet.
-   *
-   * @param kept what the disk has
-   */
+  /** Creates an empty buffer. {@code kept} has the tasks that are already on disk. */
   public Unwritten(Collection<LocalTask> kept) {
     kept.forEach(this::know);
   }
@@ -47,7 +43,6 @@ public final class Unwritten {
     }
   }
 
-  /** Takes more effects, in their order. */
   public void add(List<Effect> effects) {
     for (Effect effect : effects) {
       if (effect instanceof Effect.Store put) {
@@ -67,7 +62,7 @@ public final class Unwritten {
     return fresh.isEmpty() && held.isEmpty() && !wantsDisk();
   }
 
-  /** Whether something is to be written. */
+  /** Whether any write is pending. */
   public boolean wantsDisk() {
     return fence.isPresent() || !tasks.isEmpty();
   }
@@ -77,12 +72,12 @@ public final class Unwritten {
     return fence;
   }
 
-  /** Tasks to be written, or deleted where there is none. */
+  /** Returns the tasks to write. An empty value means that the task is to be deleted. */
   public Map<TaskId, Optional<LocalTask>> tasks() {
     return new TreeMap<>(tasks);
   }
 
-  /** All of it is on the disk: what may be begun now, in its order. */
+  /** Records that all writes have succeeded. Returns the effects to start now, in order. */
   public List<Effect> written() {
     List<Effect> now = new ArrayList<>(heldOnes(one -> true));
     now.addAll(fresh);
@@ -95,12 +90,12 @@ public final class Unwritten {
   }
 
   /**
-   * What goes on while nothing can be written.
+   * The fate of the buffered effects after a failed write.
    *
-   * @param now to be begun, in its order
-   * @param heldUp those that begin to wait now
-   * @param brokenOff held up before, and not wanted any more: they have ended without being begun
-   * @param givenUp held up for too long: they have failed without being begun
+   * @param now the effects to start anyway, in order
+   * @param heldUp the actions that start to wait now
+   * @param brokenOff waiting actions that were cancelled, and end without running
+   * @param givenUp actions that have waited too long, and fail without running
    */
   public record Refused(
       List<Effect> now,
@@ -108,11 +103,7 @@ public final class Unwritten {
       List<Effect.Begin> brokenOff,
       List<Effect.Begin> givenUp) {}
 
-  /**
-   * The disk has taken nothing; what is to be written stays so.
-   *
-   * @param nowMillis of a clock that only goes forward
-   */
+  /** Records that the write has failed. The pending writes stay for the next attempt. */
   public Refused refused(long nowMillis) {
     List<Effect> now = new ArrayList<>();
     List<Effect.Begin> brokenOff = new ArrayList<>();
@@ -131,7 +122,7 @@ public final class Unwritten {
         now, heldUp, brokenOff, release(one -> nowMillis - one.sinceMillis() >= PATIENCE_MILLIS));
   }
 
-  /** Of its container nobody would know after a crash. */
+  /** Whether the action creates a container that the agent would not know after a crash. */
   private boolean makesUnknown(Effect.Begin begin) {
     return begin.action() instanceof TaskAction.Prepare && !known.contains(begin.task().id());
   }

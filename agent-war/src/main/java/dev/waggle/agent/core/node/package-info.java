@@ -1,6 +1,3 @@
-/**
- * All tasks of a node: the one place that owns the others of this layer. Pure: no input, output,
- * clock or thread.
- */
+/** All tasks of a node. Ties the other core packages together. Pure: no I/O, clock or thread. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.node;

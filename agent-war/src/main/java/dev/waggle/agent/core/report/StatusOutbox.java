@@ -10,25 +10,20 @@ import java.util.TreeMap;
 
 /**
  * The newest status of each task that the managers have not acknowledged. An observed state never
- * goes back. Each has a time at which it is to be told at the latest, so that one report carries
- * what a task only passes through together with what it comes to. Confined to the thread of its
- * owner; bounded by the number of tasks.
+ * goes back. Each status has a deadline, so that a transient state can be replaced by the next one
+ * before a report is sent. Confined to the thread of its owner; bounded by the number of tasks.
  */
 public final class StatusOutbox {
   private final Map<TaskId, Waiting> newest = new TreeMap<>();
 
-  /**
-   * A status that waits.
-   *
-   * @param dueMillis when it is to be told at the latest, by the owner's clock
-   */
+  /** A queued status and the deadline for sending it. */
   private record Waiting(TaskStatus status, long dueMillis) {}
 
   /**
-   * Takes a status to be told.
+   * Queues a status, replacing the task's previous one.
    *
-   * @param dueMillis at the latest then, and never later than the one whose place it takes
-   * @return whether it was taken: not if a later state waits already
+   * @param dueMillis the deadline; the replaced status's deadline applies if it is earlier
+   * @return false if a later state is already queued
    */
   public boolean put(TaskId task, TaskStatus status, long dueMillis) {
     Waiting held = newest.get(task);
@@ -40,21 +35,18 @@ public final class StatusOutbox {
     return true;
   }
 
-  /** What waits of this task is to be told then, if it would be later. */
+  /** Moves the deadline of the task's queued status forward to {@code dueMillis}. */
   public void hurry(TaskId task, long dueMillis) {
     newest.computeIfPresent(
         task, (id, held) -> new Waiting(held.status(), Math.min(held.dueMillis(), dueMillis)));
   }
 
-  /** When something is to be told; empty if nothing waits. */
+  /** Returns the earliest deadline; empty if nothing is queued. */
   public OptionalLong dueMillis() {
     return newest.values().stream().mapToLong(Waiting::dueMillis).min();
   }
 
-  /**
-   * At most {@code limit} statuses to send, due or not, in the order of the tasks' ids; none is
-   * taken out.
-   */
+  /** Returns up to {@code limit} statuses by task id, due or not, without removing them. */
   public List<TaskStatusUpdate> batch(int limit) {
     return newest.entrySet().stream()
         .limit(limit)
@@ -62,7 +54,7 @@ public final class StatusOutbox {
         .toList();
   }
 
-  /** What was sent is known to the managers; what changed since it was sent stays. */
+  /** Removes the acknowledged statuses, unless they have changed since they were sent. */
   public void acknowledged(List<TaskStatusUpdate> sent) {
     for (TaskStatusUpdate update : sent) {
       Waiting held = newest.get(update.taskId());
@@ -72,7 +64,7 @@ public final class StatusOutbox {
     }
   }
 
-  /** Forgets a task that the managers no longer name. */
+  /** Drops the status of a withdrawn task. */
   public void forget(TaskId task) {
     newest.remove(task);
   }

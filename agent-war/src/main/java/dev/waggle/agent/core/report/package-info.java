@@ -1,3 +1,3 @@
-/** What the managers are still to be told. Pure: no input, output, clock or thread. */
+/** Task statuses that await reporting to the managers. Pure: no I/O, clock or thread. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.core.report;

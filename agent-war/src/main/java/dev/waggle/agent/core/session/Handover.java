@@ -12,20 +12,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How long a node stays when its machine shuts down. It announces that, and the leader says which
- * tasks stop. The node stops none on its own: what is left ends with the engine. Confined to the
- * thread of its owner.
+ * Decides how long a node delays its machine's shutdown. It announces the shutdown, and the leader
+ * says which tasks stop. The node stops none on its own: what is left ends with the engine.
+ * Confined to the thread of its owner.
  */
 public final class Handover {
-  /** As long as systemd gives the engine. TimeoutStopSec in waggle.service must be longer. */
+  /** The engine's stop timeout in systemd. TimeoutStopSec in waggle.service must be longer. */
   public static final long LIMIT_MILLIS = 90_000;
 
-  /** For the leader's orders to arrive, and all load balancers to follow. */
+  /** Time for the leader's orders to arrive, and for all load balancers to follow. */
   private static final long SETTLE_MILLIS = 3_000;
 
   private static final long FOR_A_LEADER_MILLIS = 10_000;
 
-  /** A successor gets traffic only through a leader, and the quorum may go with this node. */
+  /** Time for replacements to start. They need a leader, and quorum may end with this node. */
   private static final long FOR_SUCCESSORS_MILLIS = 20_000;
 
   private final long begunMillis;
@@ -33,7 +33,7 @@ public final class Handover {
   private long busyMillis;
   private boolean announced;
 
-  /** How it has ended. */
+  /** The outcome of the handover. */
   public enum End {
     DONE,
     NO_LEADER,

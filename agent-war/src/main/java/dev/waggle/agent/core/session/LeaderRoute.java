@@ -3,7 +3,7 @@ package dev.waggle.agent.core.session;
 import dev.waggle.protocol.ManagerAddress;
 
 /**
- * A way to the leader.
+ * A route to the leader, direct or through another manager.
  *
  * @param manager the manager that the agent connects to
  * @param relay whether that manager must forward to the leader, which cannot be reached from here

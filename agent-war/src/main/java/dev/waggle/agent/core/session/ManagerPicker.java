@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.LongBinaryOperator;
 
 /**
- * Which manager is asked next.
+ * Picks the manager to try next, in this order.
  *
  * <pre>
  * after a redirect   the leader that it names, then that leader through the manager that named it
- * then, of all       the one whose session ended in good order: it is there to answer
- *                    the node's own one: it knows the leader as soon as there is one
+ * then, of all       the one whose session ended cleanly: it is known to be up
+ *                    the node's own manager: it knows the leader as soon as there is one
  *                    the others, in an order that differs from node to node
  *                    the one whose session broke: its machine may be off
  * </pre>
@@ -29,20 +29,13 @@ final class ManagerPicker {
   private Optional<ManagerAddress> suspect = Optional.empty();
 
   /**
-   * Knows nobody yet.
-   *
-   * @param random a number from its first argument up to its second, which is not included
+   * @param random returns a number from its first argument to its second, exclusive
    */
   ManagerPicker(LongBinaryOperator random) {
     this.random = random;
   }
 
-  /**
-   * The next one; empty if no manager is known.
-   *
-   * @param known all managers that are known now
-   * @param self the node that asks
-   */
+  /** Returns the next route for node {@code self} to try; empty if no manager is known. */
   Optional<LeaderRoute> next(List<ManagerAddress> known, NodeId self) {
     if (waiting.isEmpty()) {
       List<ManagerAddress> order = new ArrayList<>(known);
@@ -71,7 +64,7 @@ final class ManagerPicker {
     return manager.nodeId().equals(self) ? 1 : 2;
   }
 
-  /** {@code asked} says that {@code leader} leads. */
+  /** Records that {@code asked} has redirected the node to {@code leader}. */
   void redirected(LeaderRoute asked, ManagerAddress leader) {
     waiting.clear();
     waiting.add(new LeaderRoute(leader, false));
@@ -87,7 +80,7 @@ final class ManagerPicker {
     suspect = suspect.filter(manager -> !manager.equals(route.manager()));
   }
 
-  /** The session through {@code route} broke: nothing was heard any more. */
+  /** Records that the session through {@code route} has timed out or broken. */
   void broken(LeaderRoute route) {
     last = Optional.empty();
     suspect = route.relay() ? suspect : Optional.of(route.manager());

@@ -3,21 +3,17 @@ package dev.waggle.agent.core.session;
 /** The next thing to do for the session with the managers. */
 public sealed interface SessionAction {
   /**
-   * Ask a manager for a session, and hear it to its end. {@link SessionStepper#pick} says which
-   * one; {@link SessionStepper#redirected} or {@link SessionStepper#ended} is to follow.
+   * Ask a manager for a session, and read its stream to the end. {@link SessionStepper#pick} says
+   * which one; {@link SessionStepper#redirected} or {@link SessionStepper#ended} is to follow.
    */
   record Connect() implements SessionAction {}
 
   /** Send a heartbeat in the open session; {@link SessionStepper#beaten} is to follow. */
   record Beat() implements SessionAction {}
 
-  /**
-   * Do nothing until something happens, and for so long at most.
-   *
-   * @param millis {@link Long#MAX_VALUE} for however long it takes
-   */
+  /** Wait for an event, at most {@code millis}. {@link Long#MAX_VALUE} means no timeout. */
   record Await(long millis) implements SessionAction {}
 
-  /** Do nothing any more: this node is not part of the swarm, or has its session closed. */
+  /** Stop for good: this node was removed from the swarm, or the session was closed. */
   record Nothing() implements SessionAction {}
 }

@@ -17,28 +17,27 @@ import java.util.function.LongBinaryOperator;
  *                                 pause over           Connect
  * a manager is asked                                   Await its answer
  * session open                    a beat is under way  Await its answer
- *                                 a period after it    Beat
- *                                 news, 50 ms after it Beat
- *                                 a table, 1 s after   Beat
+ *                                 the period is over   Beat
+ *                                 hurry() was called   Beat, 50 ms after the last one
+ *                                 confirm() was called Beat, 1 s after the last one
  *
  * how the last attempt ended      pause before the next one
  * redirected to the leader        none
  * there was a session             50 to 100 ms
- * there was none                  twice as long each time, 0.5 to 1 s at most; half of it by chance
+ * there was none                  twice as long each time, 0.5 to 1 s at most; with jitter
  * </pre>
  *
- * In a swarm of more than 200 nodes a pause is up to 5 ms for each node, by chance, and 8 s at
- * most. {@link ManagerPicker} says whom to ask. Confined to the thread of its owner, or guarded by
- * it.
+ * In a swarm of more than 200 nodes a pause is random, up to 5 ms for each node, and 8 s at most.
+ * {@link ManagerPicker} says whom to ask. Confined to the thread of its owner, or guarded by it.
  */
 public final class SessionStepper {
-  /** The stream of a session carries something each second: after this silence it is broken. */
+  /** The read timeout of a session's stream, which carries a message every second. */
   public static final Duration SILENCE = Duration.ofSeconds(3);
 
   /** A heartbeat without an answer is given up after this time. */
   public static final Duration BEAT_LIMIT = Duration.ofSeconds(2);
 
-  /** The last word of an agent is told again after this time, until a leader has written it. */
+  /** The interval at which the farewell is retried until a leader has committed it. */
   public static final long FAREWELL_AGAIN_MILLIS = 50;
 
   /** The next manager of a small swarm is asked after this time at the latest. */
@@ -47,27 +46,27 @@ public final class SessionStepper {
   /** See {@link #leeway}. */
   public static final long LONGEST_LEEWAY_MILLIS = 8_000;
 
-  /** Long enough for a second try of the kernel's, which comes after one second. */
+  /** Allows for one SYN retransmission, which comes after one second. */
   private static final Duration CONNECT = Duration.ofMillis(1_500);
 
-  /** As long as a busy manager keeps a handshake waiting. */
+  /** The connect timeout in a large swarm: as long as a busy manager may queue a handshake. */
   private static final Duration CONNECT_IN_A_CROWD = Duration.ofSeconds(5);
 
   private static final long FIRST_PAUSE_MILLIS = 100;
 
-  /** What a session's handshakes cost a leader. Sooner ones would time out, and be repeated. */
+  /** A leader's time for one session's handshakes. Faster reconnects would only time out. */
   private static final long MILLIS_PER_NODE = 5;
 
-  /** After an election all agents are back within so many leeways. */
+  /** After an election all agents reconnect within this multiple of the {@link #leeway}. */
   private static final int CROWDED_LEEWAYS = 8;
 
   private static final long HURRIED_MILLIS = 50;
   private static final long ALIGNING_MILLIS = 100;
 
-  /** The default period. A drain and the leader's patience with a table do not grow with it. */
+  /** The longest delay of a confirmation. The leader's timeouts do not grow with the period. */
   private static final long UNHURRIED_MILLIS = 1_000;
 
-  /** After so many attempts in a row without a session all managers are gone: see below. */
+  /** The consecutive failures after which {@link #managersAreGone} is true. */
   private static final int GONE = 6;
 
   private final LongBinaryOperator random;
@@ -95,21 +94,20 @@ public final class SessionStepper {
 
   /** How an attempt to have a session ended, other than by a redirect. */
   public enum Ending {
-    /** No manager opened one. */
+    /** No session was opened. */
     NO_SESSION,
-    /** The manager or this node ended it in good order. */
+    /** The manager or this node closed the session cleanly. */
     ENDED,
-    /** Nothing was heard any more. */
+    /** The stream timed out or broke. */
     BROKEN,
     /** This node is no longer part of the swarm. */
     REMOVED
   }
 
   /**
-   * There is no session yet, and one is wanted at once.
+   * Creates a stepper whose first action is to connect.
    *
-   * @param random a number from its first argument up to its second, which is not included; spreads
-   *     the nodes' attempts
+   * @param random jitter; returns a number from its first argument to its second, exclusive
    */
   public SessionStepper(LongBinaryOperator random) {
     this.random = random;
@@ -117,8 +115,8 @@ public final class SessionStepper {
   }
 
   /**
-   * What to do now; asked again after each action that was begun and after each event. An action
-   * counts as begun when it is returned.
+   * Returns the next action. Call it again after each action and each event. An action counts as
+   * begun when it is returned.
    */
   public SessionAction next(long nowMillis) {
     if (phase == Phase.OVER) {
@@ -148,15 +146,15 @@ public final class SessionStepper {
     return beatAtMillis - Math.max(0, periodMillis - newsWaitMillis);
   }
 
-  /** The next heartbeat has news; one that is under way does not have it. */
+  /** Sends the next heartbeat early, because its content has changed since the last one. */
   public void hurry() {
     newsWaitMillis = HURRIED_MILLIS;
   }
 
   /**
-   * A keep-alive has come, which the leader sends to all nodes at once. In a large swarm the
+   * Handles a keep-alive, which the leader sends to all nodes at once. In a large swarm the
    * heartbeats move towards that instant, each a little earlier than due. So they wake the leader
-   * once, and not each by itself.
+   * once, instead of one by one.
    */
   public void keptAlive(int nodes, long nowMillis) {
     long early = beatAtMillis - nowMillis;
@@ -165,17 +163,12 @@ public final class SessionStepper {
     }
   }
 
-  /** The next heartbeat has a table or sample that may wait, though not for a long period. */
+  /** Sends the next heartbeat within a second, to confirm a network table or report usage. */
   public void confirm() {
     newsWaitMillis = Math.min(newsWaitMillis, UNHURRIED_MILLIS);
   }
 
-  /**
-   * Whom to ask for the session that is wanted now; empty if no manager is known.
-   *
-   * @param known all managers that are known now
-   * @param self the node that asks
-   */
+  /** Picks the manager that node {@code self} tries now; empty if no manager is known. */
   public Optional<LeaderRoute> pick(List<ManagerAddress> known, NodeId self) {
     asked = picker.next(known, self);
     return asked;
@@ -205,7 +198,7 @@ public final class SessionStepper {
     return nowMillis >= streamAtMillis;
   }
 
-  /** The manager that was asked does not lead: the one that does is asked at once. */
+  /** Records a redirect to the leader, which is tried at once. */
   public void redirected(ManagerAddress leader) {
     asked.ifPresent(route -> picker.redirected(route, leader));
     apart(false, 0);
@@ -215,36 +208,36 @@ public final class SessionStepper {
   }
 
   /**
-   * In a large swarm: what {@link #SILENCE} and the limits for answers grow by, and the longest
-   * pause between attempts. A timeout closes a connection. So after one pause of the leader all
-   * agents would dial anew, and their handshakes would make it late again.
+   * Returns the extra time that a large swarm adds to {@link #SILENCE} and the response timeouts.
+   * It is also the longest pause between attempts. Without it, one stall of the leader would make
+   * all agents reconnect, and their handshakes would make it late again.
    */
   public static Duration leeway(int nodes) {
     long millis = Math.min(nodes * MILLIS_PER_NODE, LONGEST_LEEWAY_MILLIS);
     return Duration.ofMillis(millis > LONGEST_PAUSE_MILLIS ? millis : 0);
   }
 
-  /** What a heartbeat says of the limit for a silent stream. */
+  /** Returns the stream timeout that a heartbeat announces; empty for the default. */
   public static Optional<Duration> patience(int nodes) {
     return Optional.of(leeway(nodes)).filter(more -> !more.isZero()).map(SILENCE::plus);
   }
 
-  /** For connecting and the handshake. One that is given up has cost the manager as much. */
+  /** Returns the connect and handshake timeout. An abandoned handshake still costs the manager. */
   public static Duration connectLimit(Duration leeway) {
     return leeway.isZero() ? CONNECT : CONNECT_IN_A_CROWD;
   }
 
-  /** So many nodes may be looking for the same leader. */
+  /** Sets the swarm's size, which determines how widely reconnects are spread. */
   public void swarmHas(int nodes) {
     spreadMillis = leeway(nodes).toMillis();
   }
 
-  /** The session has ended, or none came about. */
+  /** Records that the session has ended, or could not be opened. */
   public void ended(Ending how, long nowMillis) {
     if (how == Ending.BROKEN) {
       asked.ifPresent(picker::broken);
     } else if (how == Ending.NO_SESSION && nowMillis < insistUntilMillis) {
-      // A leader that refuses so soon is crowded. A relay would cost it the same handshakes.
+      // A leader that fails this soon is overloaded. Retry it: a relay would cost it just as much.
       asked.ifPresent(picker::again);
     }
     apart(how != Ending.NO_SESSION, how == Ending.NO_SESSION ? failures + 1 : 0);
@@ -261,7 +254,7 @@ public final class SessionStepper {
     pauseMillis = lived ? FIRST_PAUSE_MILLIS : Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
   }
 
-  /** A heartbeat was answered, or given up: the stream's silence decides about the session. */
+  /** Records the end of a heartbeat, even a failed one: only the stream can end the session. */
   public void beaten(long nowMillis) {
     beating = false;
     beatAtMillis = nowMillis + periodMillis;
@@ -278,8 +271,8 @@ public final class SessionStepper {
   }
 
   /**
-   * Whether a last word need not wait for a leader. While one is elected the others hold a question
-   * for seconds, so that this many attempts fail only where all managers stop, too.
+   * Whether the farewell should stop waiting for a leader. During an election managers hold each
+   * request for seconds, so this many attempts fail only if all managers are stopping too.
    */
   public boolean managersAreGone() {
     return failures >= GONE;

@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What the managers are told of the tasks, one report at a time.
+ * Decides which task statuses to send to the managers, one report at a time.
  *
  * <pre>
  * no session, or a report under way        nothing
- * the last one was not taken               nothing for 200 ms
- * a new session that was not told all      all tasks, at once
- * a status is due                          what is to be told, due or not: 1,000 tasks at most
+ * the last report has failed               nothing for 200 ms
+ * no full report in this session yet       all tasks, at once
+ * a status is due                          all queued statuses, due or not: 1,000 tasks at most
  * </pre>
  *
  * Confined to the thread of its owner.
@@ -31,10 +31,7 @@ public final class StatusReporter {
   private Optional<Statuses> underWay = Optional.empty();
   private long notBeforeMillis;
 
-  /**
-   * A session is open: it begins with all tasks. What was under way in the one before may never be
-   * answered, and is not waited for.
-   */
+  /** Starts a session with a full report. A pending report of the last session is abandoned. */
   public void opened(long nowMillis) {
     open = true;
     allDue = true;
@@ -43,18 +40,17 @@ public final class StatusReporter {
     notBeforeMillis = nowMillis;
   }
 
-  /** From now on each report says that the machine shuts down: a new session makes a node Ready. */
+  /** Flags the shutdown in every later report, because a new session makes the node Ready. */
   void announceShutdown() {
     allDue |= !shutsDown;
     shutsDown = true;
   }
 
-  /** Whether the leader of the last session has committed that. */
+  /** Whether the leader of the last session has committed the shutdown announcement. */
   boolean hasAnnounced() {
     return announced;
   }
 
-  /** The session is over. */
   public void ended() {
     open = false;
   }
@@ -68,7 +64,7 @@ public final class StatusReporter {
     return due.stream().map(at -> Math.max(at, notBeforeMillis)).findFirst();
   }
 
-  /** What to send now; {@link #answered} is to follow. */
+  /** Returns the report to send now, if any. Pass its outcome to {@link #answered}. */
   public Optional<Statuses> next(NodeTasks tasks, long nowMillis) {
     OptionalLong due = dueMillis(tasks.outbox());
     if (due.isEmpty() || nowMillis < due.getAsLong()) {
@@ -87,14 +83,10 @@ public final class StatusReporter {
         .toList();
   }
 
-  /**
-   * The managers have answered, or do not.
-   *
-   * @param taken whether what was sent is in the replicated state
-   */
+  /** Records the outcome of a report. {@code taken} says whether it was committed. */
   public void answered(Statuses sent, boolean taken, long nowMillis) {
     if (underWay.filter(report -> report == sent).isEmpty()) {
-      return; // the answer to a report of an earlier session, which may have said the same
+      return; // a report of an earlier session, even if its content is equal
     }
     underWay = Optional.empty();
     announced |= taken && sent.shutdown().isPresent();

@@ -11,12 +11,12 @@ import java.util.Optional;
  * @param pid 0 if it does not run
  * @param exitCode of the last run; means something only once it has exited
  * @param failedCheck the last health check that failed, with its output
- * @param error the engine's words on why it does not run
+ * @param error the engine's error message, if it does not run
  * @param stoppedByShutdown whether it ended with its engine or its machine
  * @param defect why the node must stop it, and its task has failed however it exits
  * @param ports bound on this host
  * @param warning which parts of the spec the engine has ignored
- * @param volumes the names of those that the spec does not name
+ * @param volumes the names of its anonymous volumes
  */
 @RecordBuilder
 public record ContainerView(
@@ -38,14 +38,13 @@ public record ContainerView(
     volumes = List.copyOf(volumes);
   }
 
-  /** How far it got. */
   public enum Phase {
     CREATED,
     RUNNING,
     EXITED
   }
 
-  /** What its health check says. */
+  /** The result of the container's health check. */
   public enum Health {
     /** There is no health check. */
     NONE,

@@ -6,15 +6,14 @@ import dev.waggle.model.task.TaskState;
 import java.util.Optional;
 
 /**
- * What is known of the engine's side of one task.
+ * The agent's knowledge of one task's container.
  *
  * @param checked whether the engine was asked since this process started
  * @param container what it showed; empty if there is none or it was not asked
- * @param revived whether it runs again though it was seen to have ended: that is no work of the
- *     swarm, which starts no container twice
- * @param mayStart whether a container that does not run may be prepared and started: not before the
- *     managers have said, in this process's life, what this node has to run, and with which
- *     credentials
+ * @param revived whether the container runs again after it exited. Someone else restarted it,
+ *     because the swarm never starts a container twice
+ * @param mayStart whether a container that does not run may be prepared and started: not before
+ *     this process has received a complete set, with its registry credentials
  * @param unstarted whether no container of the task has run, as far as is known. Only then may one
  *     that was removed be created again
  */
@@ -24,22 +23,20 @@ public record EngineView(
     boolean revived,
     boolean mayStart,
     boolean unstarted) {
-  /** Nothing asked yet, nothing allowed yet. */
+  /** The engine is not checked yet, and nothing may start. */
   public static final EngineView UNKNOWN =
       new EngineView(false, Optional.empty(), false, false, false);
 
-  /**
-   * The same for a task in that state. The state STARTING is stored before a start is requested.
-   */
+  /** Returns the initial view of a task. STARTING is stored before any start is requested. */
   public static EngineView before(TaskState state) {
     return new EngineView(
         false, Optional.empty(), false, false, state.isBefore(TaskState.STARTING));
   }
 
   /**
-   * The same after the engine showed {@code container}; empty means that there is none. An earlier
-   * phase than the one held was seen late, or is another run, and changes nothing here. That a
-   * container was unhealthy is remembered after its end, which engines do not all show.
+   * Returns the view after an inspection; an empty {@code container} means that there is none. A
+   * phase earlier than the known one is a late result or a restart, and does not replace it. An
+   * unhealthy state is kept after the exit, because not all engines keep it.
    */
   public EngineView showing(Optional<ContainerView> container) {
     boolean again =
@@ -51,7 +48,7 @@ public record EngineView(
         true, now, again, mayStart, now.map(c -> c.phase() == Phase.CREATED).orElse(unstarted));
   }
 
-  /** Whether something runs, whatever the task has come to. */
+  /** Whether the container runs, whatever the task's state. */
   public boolean runs() {
     return revived || container.filter(held -> held.phase() == Phase.RUNNING).isPresent();
   }
@@ -75,7 +72,7 @@ public record EngineView(
         .orElse(shown);
   }
 
-  /** The same, no longer trusted: the engine is to be asked. */
+  /** Returns a view without the container, so that the engine is queried again. */
   public EngineView unchecked() {
     return new EngineView(false, Optional.empty(), false, mayStart, unstarted);
   }

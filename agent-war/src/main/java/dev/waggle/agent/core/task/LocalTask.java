@@ -6,10 +6,10 @@ import dev.waggle.model.task.TaskStatus;
 import dev.waggle.protocol.AssignedTask;
 
 /**
- * A task as its node keeps it: what was asked and what was seen.
+ * A task as its node stores it: the assignment and the observed status.
  *
- * @param status the node's own, which the managers may not know yet
- * @param withdrawn whether the managers no longer name it: stop it, delete it, forget it
+ * @param status the node's latest status, which the managers may not know yet
+ * @param withdrawn whether the task is no longer assigned, and so is stopped, removed and forgotten
  */
 public record LocalTask(AssignedTask assigned, TaskStatus status, boolean withdrawn) {
   public TaskId id() {

@@ -3,20 +3,20 @@ package dev.waggle.agent.core.task;
 import dev.waggle.protocol.Brief;
 import java.util.Optional;
 
-/** How an action of the engine ended, or how far it is. */
+/** The outcome or progress of an engine action. */
 public sealed interface StepOutcome {
   /**
-   * It was done.
+   * The action succeeded.
    *
-   * @param container as it is now; empty if there is none
+   * @param container the container afterwards; empty if there is none
    */
   record Done(Optional<ContainerView> container) implements StepOutcome {}
 
   /**
-   * It was not done.
+   * The action failed.
    *
-   * @param temporary whether the same may well succeed a little later
-   * @param text the engine's words, for the operator
+   * @param temporary whether a retry may succeed
+   * @param text the engine's error message, for the operator
    */
   record Failed(boolean temporary, String text) implements StepOutcome {
     public Failed {
@@ -25,29 +25,27 @@ public sealed interface StepOutcome {
   }
 
   /**
-   * It is still under way.
+   * The action is still running.
    *
    * @param message for the task's message
    * @param trouble for the task's error
    */
   record Progress(String message, Optional<String> trouble) implements StepOutcome {}
 
-  /** Done, and there is a container. */
   static StepOutcome done(ContainerView container) {
     return new Done(Optional.of(container));
   }
 
-  /** Done, and there is no container. */
   static StepOutcome done() {
     return new Done(Optional.empty());
   }
 
-  /** Not done; to be tried again. */
+  /** A failure that is retried. */
   static StepOutcome temporary(String text) {
     return new Failed(true, text);
   }
 
-  /** Not done; trying again would not help. */
+  /** A failure that a retry would not fix. */
   static StepOutcome fatal(String text) {
     return new Failed(false, text);
   }

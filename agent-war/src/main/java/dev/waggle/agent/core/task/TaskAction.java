@@ -6,19 +6,19 @@ import java.util.Optional;
 
 /** The one next thing to do for a task. Each is safe to repeat after a crash. */
 public sealed interface TaskAction {
-  /** Whether the engine does it, so that its end is told by a {@link StepOutcome}. */
+  /** Whether the action calls the engine, and so ends with a {@link StepOutcome}. */
   default boolean byEngine() {
     return !(this instanceof Nothing || this instanceof Advance);
   }
 
-  /** Wait: for another assignment, or until the engine tells of a change. */
+  /** Wait for another assignment or an engine event. */
   record Nothing() implements TaskAction {}
 
   /**
-   * Only the state moves.
+   * Change the task's state without calling the engine.
    *
-   * @param message none keeps the last one
-   * @param err why the task ended, or the warning of one that runs; none clears the last one
+   * @param message empty keeps the last message
+   * @param err why the task ended, or a running task's warning; empty clears the last error
    */
   record Advance(TaskState state, Optional<String> message, Optional<String> err)
       implements TaskAction {
@@ -38,13 +38,13 @@ public sealed interface TaskAction {
   /** Find out whether the engine can run such a task at all. Touches nothing. */
   record Accept() implements TaskAction {}
 
-  /** Get the image and make the container; one that is there already will do. */
+  /** Pull the image and create the container, unless it exists. */
   record Prepare() implements TaskAction {}
 
   /** Start the container. */
   record Start() implements TaskAction {}
 
-  /** Check the container, and go on telling when it changes. */
+  /** Inspect the container, then wait for it to change. */
   record Await() implements TaskAction {}
 
   /** Stop the container, by force after the grace period; none, or a stopped one, is fine. */

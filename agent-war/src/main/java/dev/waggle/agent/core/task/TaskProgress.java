@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** What becomes of a task's status when an action has ended; pure, the time is an argument. */
+/** Computes a task's status after an action. Pure: the time is an argument. */
 public final class TaskProgress {
   private TaskProgress() {}
 
@@ -28,8 +28,8 @@ public final class TaskProgress {
   }
 
   /**
-   * The status after the engine did {@code action}, or did not; {@code engine} is the view after
-   * it. Equal to {@code status} if nothing is worth telling.
+   * Returns the status after {@code action} has succeeded or failed; {@code engine} is the view
+   * after it. Returns an equal status if there is nothing to report.
    */
   public static TaskStatus after(
       TaskStatus status, TaskAction action, StepOutcome outcome, EngineView engine, Instant now) {
@@ -45,13 +45,13 @@ public final class TaskProgress {
           : done(status, TaskState.READY, "prepared", engine, now);
     }
     if (action instanceof TaskAction.Start && status.err().isPresent() && engine.runs()) {
-      // What held up the start must not be shown while the task waits for its health check.
+      // Clear an earlier start error, so it is not shown while the task awaits its health check.
       return status.withErr(Optional.empty()).withTimestamp(now);
     }
     return status;
   }
 
-  /** With the volumes that the spec does not name, as soon as the engine shows them. */
+  /** Adds the container's anonymous volumes to the status, once the engine reports them. */
   public static TaskStatus withVolumes(TaskStatus status, EngineView engine) {
     List<String> volumes = engine.container().map(ContainerView::volumes).orElse(List.of());
     return status
@@ -68,7 +68,7 @@ public final class TaskProgress {
         .orElse(status);
   }
 
-  /** The time stays: {@code service ps} shows how long the task has been in its state. */
+  /** Keeps the timestamp: {@code service ps} shows how long the task has been in its state. */
   public static TaskStatus underWay(TaskStatus status, StepOutcome.Progress progress) {
     return status.withMessage(progress.message()).withErr(progress.trouble());
   }
@@ -89,8 +89,7 @@ public final class TaskProgress {
       StepOutcome.Failed failed,
       EngineView engine,
       Instant now) {
-    // A task that may still run is never called ended: checking and stopping go on until they
-    // succeed.
+    // A task that may still run never becomes terminal: inspect and stop are retried forever.
     boolean mayRun =
         action instanceof TaskAction.Await
             || action instanceof TaskAction.Stop

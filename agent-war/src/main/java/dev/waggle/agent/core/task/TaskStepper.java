@@ -42,7 +42,7 @@ public final class TaskStepper {
 
   private TaskStepper() {}
 
-  /** What to do now for {@code task}; a pure function, asked again after each change. */
+  /** Returns the next action for {@code task}. A pure function, called after each change. */
   public static TaskAction next(LocalTask task, EngineView engine) {
     if (task.withdrawn()) {
       return new TaskAction.Remove();
@@ -129,7 +129,7 @@ public final class TaskStepper {
     return unfit ? new TaskAction.Stop() : new TaskAction.Await();
   }
 
-  /** {@code docker service ps} shows a task's error, and not its message. */
+  /** Reports a warning as the error, because {@code docker service ps} hides the message. */
   private static TaskAction started(ContainerView container) {
     return new TaskAction.Advance(TaskState.RUNNING, Optional.of("started"), container.warning());
   }

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * @param cpuNanos processor time since some fixed moment
  */
 public record Counters(long atNanos, OptionalLong cpuNanos, OptionalLong memoryBytes) {
-  /** Of a cgroup. Its two memory figures are not read at once, so the cache may be the larger. */
+  /** Subtracts the inactive file cache, unless it is larger: the two are not read atomically. */
   public static Counters ofCgroup(
       long atNanos, OptionalLong cpuNanos, OptionalLong charged, long inactiveFiles) {
     return new Counters(

@@ -10,21 +10,21 @@ public final class FamilyTime {
   private Map<String, Spent> last = Map.of();
   private long total;
 
-  /** Counted already, of processes that ended just after their parent was read. */
+  /** Time already counted for exited processes, which their parents have yet to show as reaped. */
   private long expected;
 
   /**
    * The time of one process.
    *
-   * @param reaped of the ended children that it has waited for
-   * @param orphan whether its parent is no process of the task
+   * @param reaped the time of its reaped children
+   * @param orphan whether its parent is not a process of the task
    */
   public record Spent(long own, long reaped, boolean orphan) {}
 
   /**
-   * The counter now.
+   * Updates and returns the counter.
    *
-   * @param living by a name that no later process gets
+   * @param living the running processes, by a key that is never reused
    */
   public long next(Map<String, Spent> living) {
     long reaped = 0;

@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Where a runtime's counters are read. Any call may hang or throw. Only {@link #ask} is called
- * again before it has returned.
+ * Reads a runtime's usage counters. Any call may hang or throw. Only {@link #ask} is called
+ * concurrently.
  */
 public interface Gauges {
-  /** Those of the running tasks that the kernel tells of, which is cheap. */
+  /** Reads counters cheaply from the kernel. Omits the tasks that it cannot see there. */
   Map<TaskId, Counters> read(Map<TaskId, ContainerStatus> running);
 
-  /** The slow way, for a task that {@link #read} has left out. */
+  /** Queries the engine, which is slow, for a task that {@link #read} has omitted. */
   Optional<Counters> ask(ContainerStatus container);
 
   /** Empty if tasks run on another machine than this process. */

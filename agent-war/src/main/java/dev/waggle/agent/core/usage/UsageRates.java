@@ -18,10 +18,10 @@ import java.util.TreeMap;
 
 /** Makes reports from successive readings. Confined to one thread. */
 public final class UsageRates {
-  /** Counters move in ticks, so a shorter mean is mostly noise. */
+  /** Counters move in ticks, so a rate over a shorter interval is mostly noise. */
   private static final long SHORTEST_NANOS = 500_000_000;
 
-  /** A longer mean says little about the present. It bridges two missed readings. */
+  /** A rate over a longer interval would be stale. This one bridges two missed readings. */
   private static final long LONGEST_NANOS = 4 * UsageReport.PERIOD.toNanos();
 
   private final Map<TaskId, Counters> lastOfTask = new HashMap<>();
@@ -42,8 +42,8 @@ public final class UsageRates {
   }
 
   /**
-   * @param running all other tasks are forgotten
-   * @param read those of them that could be read this time
+   * @param running the running tasks; the readings of all others are dropped
+   * @param read the counters that could be read this time
    */
   public UsageReport next(
       Optional<Counters> machine,

@@ -1,4 +1,4 @@
-/** Turns the counters of tasks and machine into what they use. */
+/** Turns the counters of the tasks and the machine into usage reports. */
 @NullMarked
 package dev.waggle.agent.core.usage;
 

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * may be an empty directory, and a database would start on that.
  */
 public final class NodeVolumes {
-  /** So many calls begin within a second. Those that hang take nobody's place. */
+  /** The limit on running calls younger than a second. Older ones may hang, so do not count. */
   private static final int AT_ONCE = 16;
 
   /** A task that waits longer is mounted again for its start: the plugin may have restarted. */
@@ -68,7 +68,7 @@ public final class NodeVolumes {
     saved = Set.copyOf(notes.keySet());
   }
 
-  /** Whether there is nothing to do, to save or to tell. */
+  /** Whether there is nothing to do, to save or to report. */
   public boolean isIdle() {
     return orders.isEmpty() && notes.isEmpty() && saved.isEmpty();
   }
@@ -85,11 +85,10 @@ public final class NodeVolumes {
     trustsFromMillis = now;
   }
 
-  /** Any message of the session. */
+  /** Handles every message of the session, because each one renews the lease on the orders. */
   public void told(ManagerMessage message, AssignedWork work, long now) {
     if (now - heardMillis > LEASE_MILLIS) {
-      trustsFromMillis =
-          now + 2 * LEASE_MILLIS; // the process stood still: what it reads now may be old
+      trustsFromMillis = now + 2 * LEASE_MILLIS; // after a stall, messages may be stale
     }
     heardMillis = now;
     if (message instanceof ManagerMessage.Volumes all
@@ -100,7 +99,7 @@ public final class NodeVolumes {
     }
   }
 
-  /** The node is in no swarm: it unmounts all as its tasks end. */
+  /** Drops all orders when the node leaves its swarm. Volumes are unmounted as their tasks end. */
   public void left() {
     take(List.of(), Map.of());
   }
@@ -120,12 +119,12 @@ public final class NodeVolumes {
                 .collect(Collectors.toSet()));
   }
 
-  /** The plugins may restart with it, and lose their mounts. */
+  /** Forgets the mount paths, because plugins may restart with the engine and lose them. */
   public void engineAway() {
     paths.clear();
   }
 
-  /** The volumes that may be mounted here. None is mounted before its note is {@link #saved}. */
+  /** Returns the volumes that may be mounted here. A mount waits until this list is saved. */
   public List<Subject> notes() {
     return List.copyOf(notes.values());
   }
@@ -138,9 +137,7 @@ public final class NodeVolumes {
     saved = Set.copyOf(notes.keySet());
   }
 
-  /**
-   * The calls to begin now; {@link #finished} is to follow for each. Ask at least once a second.
-   */
+  /** Returns the calls to start, each to be followed by {@link #finished}. Call every second. */
   public List<VolumeCall> next(Map<TaskId, LocalTask> tasks, boolean hasSession, long now) {
     expirePaths(tasks, now);
     Map<VolumeId, List<LocalTask>> users = new HashMap<>();
@@ -239,7 +236,7 @@ public final class NodeVolumes {
     return !task.mustStop() && task.state().isBefore(TaskState.RUNNING);
   }
 
-  /** What was mounted for a volume that the swarm has forgotten. */
+  /** Returns unmount orders for the recorded volumes that the swarm has forgotten. */
   private Stream<VolumeOrder> findStrays() {
     Set<VolumeId> named =
         orders.stream()

@@ -13,12 +13,12 @@ public interface Storage {
    */
   record Plugin(String id, String name, List<String> capabilities) {}
 
-  /** Empty if the engine does not tell. */
+  /** Returns the enabled CSI plugins; empty if the engine does not answer. */
   Optional<List<Plugin>> plugins();
 
-  /** Empty if the plugin does not tell. */
+  /** Returns the plugin's node info; empty if the plugin fails. */
   Optional<CsiInfo> describe(Plugin plugin);
 
-  /** Never throws. */
+  /** Runs the call. Never throws: a failure is part of the result. */
   VolumeCall.Result carryOut(VolumeCall call);
 }

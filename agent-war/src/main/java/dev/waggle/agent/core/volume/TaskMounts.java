@@ -17,9 +17,9 @@ import java.util.Set;
 /**
  * The cluster volumes of the tasks that have not started yet.
  *
- * @param paths on the host, of those that were mounted for the task
- * @param stale mounted too long ago to start on
- * @param waits what a task says that still lacks the volume
+ * @param paths the host path of each volume that was mounted for a task
+ * @param stale mounts so old that they must be repeated before the start
+ * @param waits the status message for a task that still waits for the volume
  */
 public record TaskMounts(Map<Use, String> paths, Set<Use> stale, Map<VolumeId, String> waits) {
   public static final TaskMounts NONE = new TaskMounts(Map.of(), Set.of(), Map.of());

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One try of an order.
+ * One attempt to carry out a volume order.
  *
  * @param secrets by the plugin's keys; lacks those that the swarm no longer has
  * @param tasks that a mount is for
- * @param mayBeMounted whether this node has a note of the volume
+ * @param mayBeMounted whether this node has recorded a mount of the volume
  */
 public record VolumeCall(
     VolumeOrder order, Map<String, Payload> secrets, List<TaskId> tasks, boolean mayBeMounted) {

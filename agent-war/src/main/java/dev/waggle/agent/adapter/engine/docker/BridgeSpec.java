@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the engine's network for one overlay network must be like on this machine.
+ * The desired configuration of the engine's bridge network for one overlay on this machine.
  *
- * @param unprotected as {@link #mustBeUnprotected} says
+ * @param unprotected see {@link #mustBeUnprotected}
  */
 record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotected) {
   private static final String MTU = "com.docker.network.driver.mtu";
@@ -43,12 +43,12 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     return StandInNames.preferred(row.name(), row.ingress());
   }
 
-  /** The request that makes it, but for the name. */
+  /** Returns the body of the create request, without the name. */
   Map<String, Object> settings() {
     Map<String, String> pool =
         Map.of("Subnet", row.subnet(), "Gateway", row.gateway(), "IPRange", range());
     List<Map<String, String>> pools = new ArrayList<>(List.of(pool));
-    // The engine hands out the lowest free address of both ranges, so they go with each other.
+    // The engine assigns the lowest free address of each range, so IPv4 and IPv6 stay paired.
     row.ipv6()
         .ifPresent(
             ipv6 ->
@@ -75,7 +75,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
         labels());
   }
 
-  /** Whether tasks can join it, though it may be out of date in other ways. */
+  /** Whether tasks can join the network, though it may be out of date in other ways. */
   boolean isUsable(EngineNetwork network) {
     return network.subnet().equals(row.subnet())
         && network.gateway().equals(row.gateway())
@@ -87,13 +87,11 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
         && (isSlice(network.range()) || network.range().equals(range()))
         && !isBlockedOn(network)
         && (!givesHostARoute(network) || carriesPorts())
-        // Ingress carries connections though no container is on it.
+        // Ingress is not recreated for its MTU: it carries connections even without containers.
         && (row.ingress() || network.option(MTU).equals(Integer.toString(row.mtu())));
   }
 
-  /**
-   * Whether an older version has created it. The mesh takes the address off while the node runs.
-   */
+  /** Older versions gave the bridge a host address. The mesh removes it while the node runs. */
   private boolean givesHostARoute(EngineNetwork network) {
     return form == NetworkForm.MESH && !network.option(NO_ADDRESS).equals("true");
   }
@@ -103,7 +101,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
         && site.table().services().stream().anyMatch(service -> !service.ports().isEmpty());
   }
 
-  /** Whether it is from before the engine's upgrade, so that the engine's firewall guards it. */
+  /** Whether the network predates the upgrade to engine 28, whose firewall then blocks it. */
   boolean isBlockedOn(EngineNetwork network) {
     return unprotected && !isUnprotected(network);
   }
@@ -116,8 +114,9 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
   }
 
   /**
-   * What the engine may hand out: the slice of any node that shares it. Without a slice that is the
-   * gateway alone, which is taken. With no range at all it would hand out the tasks' addresses.
+   * Returns the range from which the engine may assign addresses: the slice of any node that shares
+   * the engine. Without a slice it is just the gateway address, which is taken. With no range at
+   * all, the engine would assign the tasks' addresses.
    */
   private String range() {
     return Slices.toBegin(site, row).map(Subnet::toString).orElse(noRange());
@@ -127,7 +126,7 @@ record BridgeSpec(Site site, NetworkRow row, NetworkForm form, boolean unprotect
     return row.gateway() + "/32";
   }
 
-  /** A recalled slice stays with an engine that has it. */
+  /** Whether the range is a slice of this machine, even one that the leader has recalled. */
   private boolean isSlice(String range) {
     return Slices.here(site, row).stream().anyMatch(slice -> slice.toString().equals(range));
   }

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A container's place on one network of the engine.
+ * A container's endpoint on one network of the engine.
  *
- * @param network the engine's name for it
- * @param networkId the engine's id for it
+ * @param network the network's name in the engine
+ * @param networkId the network's id in the engine
  * @param address empty if the engine chooses it
  */
 record ContainerEndpoint(
@@ -26,19 +26,19 @@ record ContainerEndpoint(
     List<String> aliases,
     Map<String, String> driverOptions) {
 
-  /** The endpoints of a container that the engine shows or lists, by the names of the networks. */
+  /** Returns the endpoints of an inspected or listed container, by network name. */
   static JsonNode allOf(JsonNode container) {
     return container.path("NetworkSettings").path("Networks");
   }
 
-  /** Of an endpoint of a container that the engine shows alone: lists have no aliases. */
+  /** Needs an endpoint from an inspect response: container lists omit aliases. */
   static List<String> aliasesOf(JsonNode shown) {
     List<String> aliases = new ArrayList<>();
     shown.path("Aliases").forEach(alias -> aliases.add(alias.asText("")));
     return aliases;
   }
 
-  /** Of an endpoint that the engine shows or lists; empty texts unless its container runs. */
+  /** Returns an endpoint's IP and MAC address. Both are empty unless its container runs. */
   static Audit.Endpoint addressesOf(JsonNode shown) {
     return new Audit.Endpoint(
         shown.path("IPAddress").asText(""), shown.path("MacAddress").asText(""));
@@ -53,14 +53,14 @@ record ContainerEndpoint(
         && !given.equals(new Audit.Endpoint(asked, Ipv4.mac(asked)));
   }
 
-  /** The same for every version of the engine: an older one passes over what it does not know. */
+  /** Returns the endpoint's config for any engine version: older ones ignore unknown fields. */
   Map<String, Object> settings() {
     Map<String, Object> settings = new TreeMap<>();
     if (address.isPresent()) {
       Map<String, String> ipam = new TreeMap<>(Map.of("IPv4Address", address.get()));
       ipv6.ifPresent(pool -> ipam.put("IPv6Address", pool.address(address.get())));
       settings.put("IPAMConfig", ipam);
-      // Engines before 28 choose this one by themselves; later ones choose at random.
+      // Engines before 28 derive this same MAC address; later ones pick a random one.
       settings.put("MacAddress", Ipv4.mac(address.get()));
     }
     if (ingress) {
@@ -76,13 +76,13 @@ record ContainerEndpoint(
     return settings;
   }
 
-  /** Whether the container has it. The engine notes a network's id at the first try to start. */
+  /** Whether this is among a container's endpoints. Their NetworkID is set at the first start. */
   boolean isAmong(JsonNode endpoints) {
     String noted = endpoints.path(network).path("NetworkID").asText("");
     return endpoints.has(network) && (noted.isEmpty() || noted.equals(networkId));
   }
 
-  /** Whether it needs that network to start. Its network mode counts even after a disconnect. */
+  /** Whether the container needs the network to start. NetworkMode outlasts a disconnect. */
   static boolean needs(JsonNode container, EngineNetwork network) {
     return allOf(container).has(network.name())
         || container.at("/HostConfig/NetworkMode").asText("").equals(network.name());

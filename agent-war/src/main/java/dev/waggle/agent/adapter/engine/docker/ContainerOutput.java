@@ -105,7 +105,7 @@ final class ContainerOutput implements TaskOutput {
       hasDetails = !parts[0].toLowerCase(Locale.ROOT).contains("\r\nlibpod-api-version:");
       buffer.position(text.length() - parts[1].length());
     } else if (ended && (status.equals("404") || status.equals("409"))) {
-      buffer.position(buffer.limit()); // it is being removed
+      buffer.position(buffer.limit()); // the container is being removed
     } else if (ended) {
       throw new IOException(
           status.isEmpty()
@@ -129,7 +129,7 @@ final class ContainerOutput implements TaskOutput {
     return true;
   }
 
-  /** Without frames, the parts of a long line are known by their time, which is the same. */
+  /** Parses TTY output, which has no frames. The parts of a long line share one timestamp. */
   private boolean plain(String text, boolean ended, Sink sink) throws IOException {
     int at = buffer.position();
     int newline = text.indexOf('\n', at);

@@ -28,7 +28,7 @@ final class ContainerOutputs {
     this.engine = engine;
   }
 
-  /** As {@link TaskOutput.Source#output}. */
+  /** See {@link TaskOutput.Source#output}. */
   Optional<TaskOutput> open(String container, LogSelection selection) throws IOException {
     Boolean terminal = terminals.get(container);
     if (terminal == null) {

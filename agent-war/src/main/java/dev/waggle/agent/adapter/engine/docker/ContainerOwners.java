@@ -8,9 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Which container is which task's: the one whose id is known, whatever its name is now, and no
- * other, whatever its name is. Only where no id is known do name and labels decide. Shared between
- * threads.
+ * Maps tasks to their containers. A known container id decides, even after a rename. Name and
+ * labels are used only while no id is known. Thread-safe.
  */
 final class ContainerOwners {
   static final int MOST_IMAGES = 256;
@@ -18,7 +17,7 @@ final class ContainerOwners {
   private final EngineQuestions questions;
   private final Map<TaskRef, String> ids = new ConcurrentHashMap<>();
 
-  /** The task that the labels of an image tell of, by the image's id; an id is never used again. */
+  /** Caches the task label of each image, by image id. Image ids are never reused. */
   private final Map<String, String> tasksOfImages = new ConcurrentHashMap<>();
 
   ContainerOwners(EngineQuestions questions) {
@@ -34,21 +33,20 @@ final class ContainerOwners {
     return ids.containsValue(container);
   }
 
-  /** The container was made for the task, or found to be the task's. */
+  /** Records the container that was created or found for the task. */
   void know(TaskRef task, String container) {
     ids.put(task, container);
   }
 
-  /** Somebody else knew it once; what this process has made or found itself counts more. */
+  /** Records an id that was stored before a restart, unless this process already knows one. */
   void recall(TaskRef task, String container) {
     ids.putIfAbsent(task, container);
   }
 
   /**
-   * Takes a container in place of the known one, which is gone, if it was created for the task and
-   * has not run.
+   * Replaces the task's lost container with this one, if it was created for the task and never ran.
    *
-   * @param shown its inspect response
+   * @param shown the new container's inspect response
    */
   boolean adoptSuccessor(TaskRef task, JsonNode shown) {
     boolean isSuccessor =
@@ -70,9 +68,9 @@ final class ContainerOwners {
   }
 
   /**
-   * Whether a container that is labelled as the task's is the task's.
+   * Whether a container that has the task's labels really belongs to the task.
    *
-   * @param listed as the engine lists it
+   * @param listed an entry of the engine's container list
    */
   boolean isOf(TaskRef task, JsonNode listed) {
     return known(task)
@@ -80,7 +78,7 @@ final class ContainerOwners {
         .orElseGet(() -> ContainerName.isTasks(listed) && !isOfCopy(task, listed));
   }
 
-  /** An image made of a task's container may be run by hand, under the container's old name. */
+  /** Detects a container run by hand from a {@code docker commit} of the task's container. */
   private boolean isOfCopy(TaskRef task, JsonNode listed) {
     String image = listed.path("ImageID").asText("");
     if (image.isEmpty()) {

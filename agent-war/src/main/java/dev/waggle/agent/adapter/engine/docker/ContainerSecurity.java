@@ -7,11 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an engine does to containers that the files of secrets and configs must follow.
+ * The engine's security options that affect the files of secrets and configs.
  *
  * @param selinux whether a container reads only files that have its label
  * @param rootUid the host's user that is root in a container; 0 without {@code userns-remap}
- * @param rootGid likewise
+ * @param rootGid the host's group that is root in a container
  */
 record ContainerSecurity(boolean selinux, int rootUid, int rootGid) {
   static final ContainerSecurity NONE = new ContainerSecurity(false, 0, 0);
@@ -19,7 +19,7 @@ record ContainerSecurity(boolean selinux, int rootUid, int rootGid) {
   /** The API tells the remapped root only as the name of the engine's data directory. */
   private static final Pattern REMAPPED = Pattern.compile("/([0-9]{1,10})\\.([0-9]{1,10})$");
 
-  /** Of the engine's {@code /info}. */
+  /** Parses the engine's {@code /info}. */
   static ContainerSecurity of(JsonNode info) {
     boolean selinux = has(info, "selinux");
     if (!has(info, "userns")) {
@@ -33,7 +33,7 @@ record ContainerSecurity(boolean selinux, int rootUid, int rootGid) {
               + directory
               + " does not end in UID.GID");
     }
-    // Ids are unsigned, and so the kernel reads them.
+    // Ids are unsigned. The cast may go negative, but the kernel reads the same 32 bits.
     return new ContainerSecurity(
         selinux, (int) Long.parseLong(root.group(1)), (int) Long.parseLong(root.group(2)));
   }

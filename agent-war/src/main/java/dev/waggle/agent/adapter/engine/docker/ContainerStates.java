@@ -15,14 +15,14 @@ final class ContainerStates {
   private static final int LONGEST_OUTPUT = 300;
   private static final long MEBIBYTE = 1 << 20;
 
-  /** Also the sequences that colour a terminal. An error is one line. */
+  /** Matches whitespace, control characters and ANSI colours, to fold an error into one line. */
   private static final Pattern BLANK = Pattern.compile("(?:\\e\\[[0-9;]*m|[\\s\\p{C}\\p{Z}])++");
 
   private ContainerStates() {}
 
   /**
    * An engine calls a container unhealthy whenever it stops checking it: at its exit, and from a
-   * pause until the next good check. Only failed checks are a verdict.
+   * pause until the next good check. So unhealthy counts only after enough failed checks.
    */
   static Health health(JsonNode container) {
     JsonNode health = container.at("/State/Health");
@@ -52,7 +52,7 @@ final class ContainerStates {
         });
   }
 
-  /** Programs print the reason last. */
+  /** Keeps the end of a long output, because programs print the reason last. */
   private static String end(String output) {
     String line = BLANK.matcher(output).replaceAll(" ").strip();
     return line.codePointCount(0, line.length()) <= LONGEST_OUTPUT
@@ -73,7 +73,7 @@ final class ContainerStates {
             : "out of memory: the task has no memory limit, and the node's memory ran out");
   }
 
-  /** Empty for what is no time, and for Go's zero time, which means never. */
+  /** Parses a timestamp. Returns empty if it is invalid or Go's zero time, which means never. */
   static Optional<Instant> time(JsonNode field) {
     try {
       return Optional.of(OffsetDateTime.parse(field.asText("")).toInstant())

@@ -59,7 +59,7 @@ import java.util.function.Supplier;
 /** The runtime that runs tasks as containers of a Docker Engine, through docker-java. */
 public final class DockerEngine
     implements Engine, TaskOutput.Source, TaskContainers, AutoCloseable {
-  /** How long the engine may take to begin an answer that needs no waiting for anything. */
+  /** The response timeout for requests that the engine can answer at once. */
   private static final Duration QUICK = Duration.ofSeconds(30);
 
   private final EngineClients clients;
@@ -67,10 +67,10 @@ public final class DockerEngine
   private final EngineQuestions questions;
   private final ContainerdRoot containerd = new ContainerdRoot(Path.of("/"));
 
-  /** Its many connections break when the engine restarts: no call for a task must get one. */
+  /** A separate pool for stats, so that tasks never get its stale connections after a restart. */
   private final DockerHttpClient measuring;
 
-  /** For changes: each takes as long as it takes, and who asked for it may give it up. */
+  /** The client for changes. It has no timeout; a caller cancels by interrupting. */
   private final DockerClient patient;
 
   private final NetworkRequests patientRequests;
@@ -85,24 +85,24 @@ public final class DockerEngine
   private volatile Optional<SocketMounts> sockets = Optional.empty();
   private volatile Optional<TaskNetworks> networks = Optional.empty();
 
-  /** Made by this process and never asked to start: what the engine would show is known. */
+  /** Containers that this process created and has not started. They need no inspect. */
   private final Set<TaskRef> unstarted = ConcurrentHashMap.newKeySet();
 
-  /** A start was requested and not refused: no second container is created for these. */
+  /** Tasks whose start was requested and not refused. They never get a second container. */
   private final Set<TaskRef> mayHaveRun = ConcurrentHashMap.newKeySet();
 
-  /** Remembered after the container's end, when it gives the task's error. */
+  /** Kept after the container exits, because the defect then becomes the task's error. */
   private final Map<TaskRef, String> defects = new ConcurrentHashMap<>();
 
-  /** Starts that this process has asked for: what the engine tells of them is known. */
+  /** Tasks that this process is starting. Their start events are ignored. */
   private final Set<TaskId> starting = ConcurrentHashMap.newKeySet();
 
   /**
    * Connects when first used.
    *
    * @param address such as {@code unix:///var/run/docker.sock}
-   * @param configuration a directory that holds no Docker configuration: what the operator's own
-   *     client is set to is not for the node
+   * @param configuration a directory that holds no Docker configuration: the node must not use the
+   *     operator's client settings
    */
   public DockerEngine(URI address, Path configuration) {
     this(address, configuration, MemoryFiles.ofHost());
@@ -139,7 +139,7 @@ public final class DockerEngine
     return this;
   }
 
-  /** From now on tasks may have networks of the swarm, which this node carries in that form. */
+  /** Lets tasks join swarm networks, which this node implements in the given form. */
   public DockerEngine networked(NetworkForm form) {
     TaskDns dns = new TaskDns(questions, clients.directory().resolve("etc"), () -> described);
     networks = Optional.of(new TaskNetworks(form, questions, patientRequests, dns));
@@ -147,7 +147,7 @@ public final class DockerEngine
   }
 
   /**
-   * The engine's side of overlay networks, a new one with each call. Connects when first used.
+   * Returns a new adapter for the engine's bridge networks. Connects when first used.
    *
    * @throws IllegalStateException before {@link #networked}
    */
@@ -166,14 +166,14 @@ public final class DockerEngine
         new EngineDnsClients(own, owners));
   }
 
-  /** Its images, for clean-up. From now on pulls are noted there, and the caller must take them. */
+  /** Returns a store for image clean-up. Later pulls are queued in it; the caller must drain it. */
   public ImageStore imageStore() {
     EngineImages store = new EngineImages(questions, clients.client(quick));
     images.noteIn(store);
     return store;
   }
 
-  /** What its containers and its machine use, a new one with each call. */
+  /** Returns a new reader of the resource usage of the containers and the machine. */
   public Gauges gauges() {
     return new EngineGauges(
         new EngineQuestions(measuring),
@@ -182,12 +182,11 @@ public final class DockerEngine
         new HostGauges(Path.of("/")));
   }
 
-  /** What data it has. Throws an {@link EngineFailure} rather than leave something out. */
+  /** Reports local volumes and paths. Throws an {@link EngineFailure} rather than omit any. */
   public DataReport report(DataQuery query) {
     return disks.report(query);
   }
 
-  /** Its standalone containers on the swarm's networks. */
   public Tenants tenants() {
     return new EngineTenants(questions);
   }
@@ -197,7 +196,7 @@ public final class DockerEngine
     networks.ifPresent(own -> own.onDemand().provide(network));
   }
 
-  /** The engine's side of names in local mode, a new one with each call. */
+  /** Returns a new adapter for network aliases, which provide service names in local mode. */
   public TaskAliases aliases() {
     return new EngineAliases(questions, new NetworkRequests(quick, clients.mapper()), owners);
   }
@@ -275,7 +274,7 @@ public final class DockerEngine
     return inspect(ref).orElseThrow(() -> missing(task));
   }
 
-  /** A refused start is final only if nothing runs: else two containers would do one's work. */
+  /** Ignores a refused start if the container runs anyway, or its replacement would run too. */
   private ContainerView runningAllTheSame(AssignedTask task, EngineFailure refused) {
     if (refused.isTemporary()) {
       throw refused;
@@ -467,8 +466,8 @@ public final class DockerEngine
     } catch (NotFoundException e) {
       throw images.explain(task, EngineAnswers.failure("", e));
     } catch (ConflictException e) {
-      // The name is taken: by somebody else's container, or by the call before this one, which goes
-      // on though nobody waits for it. An engine takes the name first and shows the container last.
+      // The name is taken, by a foreign container or by an abandoned earlier call that still runs.
+      // The engine reserves the name before the container can be inspected.
       Optional<JsonNode> shown = questions.container(ContainerName.of(task));
       return inspect(ref)
           .or(() -> shown.filter(it -> owners.adoptSuccessor(ref, it)).map(it -> view(ref, it)))
@@ -486,7 +485,7 @@ public final class DockerEngine
     return request;
   }
 
-  /** Asked anew for each task with files: the engine may have been restarted with other options. */
+  /** Not cached, because the engine may have been restarted with other options. */
   private ContainerSecurity security(int files) {
     return files == 0 ? ContainerSecurity.NONE : ContainerSecurity.of(questions.info());
   }
@@ -503,7 +502,7 @@ public final class DockerEngine
     return sockets.flatMap(own -> own.defectOf(EngineAnswers.id(container)));
   }
 
-  /** Only a list that lacks it says that a container is gone. */
+  /** Finds the container by its labels. Only absence from this list proves that it is gone. */
   private Optional<String> find(TaskRef task) {
     Optional<String> found =
         questions
@@ -534,7 +533,7 @@ public final class DockerEngine
     return found;
   }
 
-  /** One answer that fails costs the others nothing, and who is listed by mistake is removed. */
+  /** Skips a container whose check fails: a container attributed wrongly would be removed. */
   private boolean isSurelyOf(TaskRef task, JsonNode listed) {
     try {
       return owners.isOf(task, listed);
@@ -543,9 +542,7 @@ public final class DockerEngine
     }
   }
 
-  /**
-   * Whether it is no use to wait for long. An image that names another signal than TERM hears it.
-   */
+  /** Whether the container ignores SIGTERM. A custom stop signal is assumed to be handled. */
   private boolean isInVain(StopRule rule, ContainerView container) {
     return rule.guessed()
         && FirstProcess.isDeaf(container.pid())
@@ -562,7 +559,7 @@ public final class DockerEngine
       rule.seconds().ifPresent(request::withTimeout);
       request.exec();
     } catch (NotModifiedException | NotFoundException e) {
-      return; // it has stopped, or is gone: what was wanted
+      return; // already stopped or removed
     }
   }
 
@@ -570,7 +567,7 @@ public final class DockerEngine
     try {
       patient.removeContainerCmd(id).withForce(true).withRemoveVolumes(true).exec();
     } catch (NotFoundException e) {
-      return; // it is gone: what was wanted
+      return; // already removed
     }
   }
 
@@ -582,7 +579,7 @@ public final class DockerEngine
     }
   }
 
-  /** For a container that may have run: it is not created again. */
+  /** A fatal failure, because a container that may have run must not be created again. */
   private static EngineFailure missing(AssignedTask task) {
     return EngineFailure.fatal(noContainer(task));
   }

@@ -26,9 +26,7 @@ final class EngineAliases implements TaskAliases {
   private final NetworkRequests requests;
   private final ContainerOwners owners;
 
-  /**
-   * By their endpoints as listed, whose ids are new with each connect: it saves an inspect each.
-   */
+  /** Caches inspect results by container id and endpoints, which change with each connect. */
   private Map<List<JsonNode>, Connected> known = Map.of();
 
   EngineAliases(EngineQuestions questions, NetworkRequests requests, ContainerOwners owners) {

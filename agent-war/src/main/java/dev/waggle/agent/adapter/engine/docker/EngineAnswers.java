@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 
 /** The translation of the engine's responses into the agent's types. */
 final class EngineAnswers {
-  /** Refusals that pass by themselves. */
+  /** HTTP statuses that mean a temporary failure. */
   private static final int TOO_MANY = 429;
 
   private static final int UNAVAILABLE = 503;
@@ -43,7 +43,7 @@ final class EngineAnswers {
   /** The exit code that an engine records when a start fails. */
   private static final int NEVER_RAN = 128;
 
-  /** Containers of this product are not attached to it: its driver here is Docker's own. */
+  /** Left out of the node's plugins: Waggle does not use the engine's own overlay driver. */
   private static final String OVERLAY = OverlayLabels.DRIVER;
 
   private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
@@ -51,7 +51,7 @@ final class EngineAnswers {
 
   private EngineAnswers() {}
 
-  /** The failure behind what docker-java threw; {@code prefix} comes before the engine's words. */
+  /** Translates a docker-java exception. {@code prefix} goes before the engine's message. */
   static EngineFailure failure(String prefix, RuntimeException thrown) {
     if (thrown instanceof EngineFailure failure) {
       return failure;
@@ -67,7 +67,7 @@ final class EngineAnswers {
     if (causes.stream().anyMatch(JsonProcessingException.class::isInstance)) {
       return EngineFailure.unclear("the engine's answer cannot be read: " + why, thrown);
     }
-    // A connection fails, or the wait for it is interrupted. All else is a fault of this process.
+    // I/O errors and interrupts are connection problems. Anything else is a bug in this process.
     return causes.stream()
             .anyMatch(
                 cause -> cause instanceof IOException || cause instanceof InterruptedException)
@@ -88,7 +88,7 @@ final class EngineAnswers {
     return container.path("Id").asText("");
   }
 
-  /** Of a container as the engine shows it alone. */
+  /** Translates a container's inspect response. */
   static ContainerView view(JsonNode container) {
     JsonNode state = container.path("State");
     String status = state.path("Status").asText("");
@@ -113,7 +113,7 @@ final class EngineAnswers {
         EngineDisks.unnamedVolumes(container));
   }
 
-  /** Paused is running, too: it holds what it has. */
+  /** A paused container counts as running, because it keeps its resources. */
   private static Phase phase(String status) {
     return switch (status) {
       case "" -> throw EngineFailure.unclear("the engine reported a container without a state");
@@ -183,21 +183,21 @@ final class EngineAnswers {
     return all;
   }
 
-  /** Whether a container runs at all, as a list shows it. */
+  /** Whether a listed container is running, healthy or not. */
   static boolean runs(JsonNode listed) {
     String state = listed.path("State").asText("");
     return !state.isEmpty() && phase(state) == Phase.RUNNING;
   }
 
-  /** As a list shows it: {@code Up 3 minutes (unhealthy)} is all that it says of the health. */
+  /** A list shows health only in its status text: {@code Up 3 minutes (unhealthy)}. */
   static boolean runsWell(JsonNode listed) {
     return listed.path("State").asText("").equals("running")
         && !listed.path("Status").asText("").contains("(unhealthy)");
   }
 
   /**
-   * In an order of our own, the engine has none. As with Docker a port that is bound for both
-   * families of addresses is there twice. A range of exposed ports is bound to nothing.
+   * Returns the bound ports, sorted because the engine's order varies. As in Docker, a port bound
+   * for both IPv4 and IPv6 appears twice. Exposed port ranges have no binding and are skipped.
    */
   private static List<PortConfig> ports(JsonNode ports) {
     List<PortConfig> bound = new ArrayList<>();

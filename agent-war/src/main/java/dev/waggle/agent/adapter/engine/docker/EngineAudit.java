@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The engine's side of an {@link Audit}. */
+/** Builds an {@link Audit} from the engine's containers and networks. */
 final class EngineAudit {
-  /** The kernel takes more, but no such name is safe in a rule. */
+  /** Device names that are safe in a firewall rule. The kernel allows more. */
   private static final Pattern DEVICE = Pattern.compile("[\\w.@:+-]{1,15}");
 
   private static final Set<String> PROTOCOLS = Set.of("tcp", "udp", "sctp");
@@ -32,9 +32,9 @@ final class EngineAudit {
   }
 
   /**
-   * Asks nothing while the machine has no overlay.
+   * Audits the running containers. Makes no request if the machine has no overlay.
    *
-   * @param overlays by the names of the engine's networks
+   * @param overlays swarm network ids by engine network name
    */
   Audit of(Site site, Map<String, NetworkId> overlays) {
     if (overlays.isEmpty()) {
@@ -66,7 +66,7 @@ final class EngineAudit {
     return Audit.ofTasks(site.table(), running).with(proxied, bridges).and(unpaired);
   }
 
-  /** A request to the engine's own socket can name any two addresses. */
+  /** Warns of unpaired IPv4 and IPv6 addresses, which a direct request to the engine can set. */
   private static Optional<String> unpaired(JsonNode endpoint, Ipv6Pool pool) {
     String ip = endpoint.path("IPAddress").asText("");
     String held = endpoint.path("GlobalIPv6Address").asText("");

@@ -150,7 +150,7 @@ final class EngineBridges implements Bridges {
     events.end();
   }
 
-  /** Removes the swarm's networks that are not as wanted, and returns all that the engine keeps. */
+  /** Removes the swarm's outdated and unneeded networks, and returns the remaining networks. */
   private List<EngineNetwork> withoutUnwanted(Site site, List<BridgeSpec> wanted) {
     List<EngineNetwork> left = new ArrayList<>();
     idleSinceNanos.keySet().retainAll(site.idle());
@@ -194,7 +194,7 @@ final class EngineBridges implements Bridges {
     return until - now > 0;
   }
 
-  /** Returns the engine's words if it refuses. */
+  /** Creates the network. Returns the engine's error if it refuses. */
   private Optional<String> make(BridgeSpec spec, List<EngineNetwork> all) {
     try {
       requests.create(EngineNetwork.freeName(spec.name(), spec.row().id(), all), spec.settings());
@@ -219,7 +219,7 @@ final class EngineBridges implements Bridges {
     return names;
   }
 
-  /** One line for all: after an engine's upgrade it is true of many networks. */
+  /** Returns one warning for all blocked networks: an engine upgrade affects many at once. */
   private static List<String> blocked(List<BridgeSpec> wanted, List<EngineNetwork> all) {
     String names =
         wanted.stream()

@@ -22,10 +22,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Makes docker-java's clients of one engine. They read and write JSON with the same mapper, so that
- * what one has learned about a class the others know.
- */
+/** Creates the docker-java clients of one engine. They share one JSON mapper and its caches. */
 final class EngineClients {
   private static final Duration CONNECT = Duration.ofSeconds(5);
 
@@ -52,9 +49,8 @@ final class EngineClients {
   }
 
   /**
-   * Without what docker-java finds in the operator's home directory, environment and system
-   * properties: a login there would be shown to every registry, a version there may be none of the
-   * engine's.
+   * Builds a config that ignores the operator's home directory, environment and system properties.
+   * A login there would be sent to every registry, and an API version there may be unsupported.
    */
   static DockerClientConfig config(URI address, Path configuration) {
     return new OneMapperConfig(
@@ -66,17 +62,17 @@ final class EngineClients {
             .build());
   }
 
-  /** The one that stands in for the configuration; it is the agent's own. */
+  /** Returns the agent's own directory that docker-java uses in place of {@code ~/.docker}. */
   Path directory() {
     return directory;
   }
 
-  /** Clients whose questions go to {@code engine} instead of over a socket. */
+  /** Clients whose requests go to {@code engine} instead of over a socket. */
   EngineClients answeredBy(DockerHttpClient engine) {
     return new EngineClients(config, directory, limit -> engine);
   }
 
-  /** Over a connection that others may use, too; closing the client closes it. */
+  /** Returns a client on a possibly shared connection. Closing the client closes the connection. */
   DockerClient client(DockerHttpClient connection) {
     return DockerClientImpl.getInstance(config, connection);
   }
@@ -89,7 +85,7 @@ final class EngineClients {
             : new InetSocketAddress(engine.getHost(), engine.getPort()));
   }
 
-  /** Over a new connection. Any answer will do. */
+  /** Pings the engine over a new connection. Any response counts as success. */
   void ping(Duration timeout) {
     try {
       if ("unix".equals(address().getScheme())) {

@@ -41,7 +41,7 @@ final class EngineDisks {
   private final DiskReads reads = new DiskReads();
 
   /**
-   * @param described the last answer to {@code /info}, for which an engine starts programs
+   * @param described the cached {@code /info} response; that call makes the engine run programs
    */
   EngineDisks(
       EngineQuestions questions, NetworkRequests requests, Supplier<Optional<JsonNode>> described) {
@@ -98,7 +98,7 @@ final class EngineDisks {
         remoteVolumes(query, volumes));
   }
 
-  /** The engine asks its plugins for this list, so it is read only if a name is still open. */
+  /** Lists all volumes only if a name was not found locally: the engine must ask its plugins. */
   private List<String> remoteVolumes(DataQuery query, List<VolumeCopy> local) {
     Set<String> open = new HashSet<>(query.volumes());
     open.removeIf(name -> name.isEmpty() || name.endsWith("."));
@@ -118,7 +118,7 @@ final class EngineDisks {
     return LocalVolumes.isLocalType(volume.at("/Options/type").asText(""));
   }
 
-  /** Where its files are. A device is mounted only while a container runs. */
+  /** Returns the volume's directory. Empty for a device, which is mounted only while in use. */
   private static Optional<String> directoryOf(JsonNode volume) {
     JsonNode device = volume.at("/Options/device");
     boolean bound = volume.at("/Options/o").asText("").contains("bind");
@@ -150,7 +150,7 @@ final class EngineDisks {
     }
   }
 
-  /** Of a container as the engine lists it. */
+  /** Translates an entry of the engine's container list. */
   static DataUser user(JsonNode listed) {
     JsonNode labels = listed.path("Labels");
     boolean task = ContainerName.isTasks(listed);
@@ -176,9 +176,7 @@ final class EngineDisks {
         mounts(listed));
   }
 
-  /**
-   * Of a task's container as the engine shows it alone: the volumes that its spec does not name.
-   */
+  /** Returns the volumes of an inspected task container that its spec does not name. */
   static List<String> unnamedVolumes(JsonNode container) {
     Optional<String> service = Optional.of(container.at("/Config/Labels").path(SERVICE).asText(""));
     List<String> requested =

@@ -31,7 +31,7 @@ final class EngineDnsClients {
   private final Map<String, Details> details = new HashMap<>();
 
   /**
-   * What only an inspection tells.
+   * The fields of a container that need an inspect request.
    *
    * @param listed the part of the list that changes with each start, rename and connect
    * @param names in lower case, by the name of the network
@@ -51,7 +51,7 @@ final class EngineDnsClients {
   /**
    * Inspects a container once for each start.
    *
-   * @param overlays by the names of the engine's networks
+   * @param overlays swarm network ids by engine network name
    */
   DnsClients read(Map<String, NetworkId> overlays) {
     List<JsonNode> all = questions.allContainers();
@@ -69,7 +69,7 @@ final class EngineDnsClients {
     for (JsonNode listed : all) {
       Optional<TaskRef> task = ContainerName.taskOf(listed).filter(ref -> owners.isOf(ref, listed));
       List<Place> places = places(listed, overlays);
-      // One that has left its overlays keeps its nameservers, and a relay may be among them.
+      // A container that has left its overlays keeps its nameservers, which may include a relay.
       boolean isClient = !places.isEmpty() || listed.path("Labels").has(StandaloneDns.LABEL);
       if (!isClient || (task.isPresent() && !EngineAnswers.runs(listed))) {
         continue;
@@ -107,7 +107,7 @@ final class EngineDnsClients {
     return places;
   }
 
-  /** The default bridge has no names. */
+  /** Returns the container names on these networks. The default bridge has no DNS names. */
   private List<String> neighbours(List<String> networks, List<JsonNode> all) {
     Set<String> names = new TreeSet<>();
     for (String network : networks) {

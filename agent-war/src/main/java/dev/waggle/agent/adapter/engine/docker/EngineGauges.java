@@ -48,7 +48,7 @@ final class EngineGauges implements Gauges {
 
   @Override
   public Optional<Counters> ask(ContainerStatus container) {
-    // Rootless on cgroup v1: the engine could only tell of the user's whole session.
+    // Rootless on cgroup v1: the engine's stats would cover the user's whole session.
     if (info.get()
         .filter(told -> told.path("CgroupDriver").asText("").equals("none"))
         .isPresent()) {
@@ -68,7 +68,7 @@ final class EngineGauges implements Gauges {
             .asLong());
   }
 
-  /** An engine says 0 for what it does not know, as of a container that has ended. */
+  /** The engine reports 0 for an unknown value, for example after the container has exited. */
   private static OptionalLong known(JsonNode number) {
     return number.asLong() > 0 ? OptionalLong.of(number.asLong()) : OptionalLong.empty();
   }
@@ -85,7 +85,7 @@ final class EngineGauges implements Gauges {
         .flatMap(told -> ofDirectories(told).or(this::diskOfOwnContainer));
   }
 
-  /** Under WSL Docker Desktop has our kernel, but other files. */
+  /** Skips Docker Desktop: under WSL it shares this kernel, but not this file system. */
   private Optional<DiskUse> ofDirectories(JsonNode told) {
     return told.path("OperatingSystem").asText("").startsWith("Docker Desktop")
         ? Optional.empty()
@@ -98,16 +98,14 @@ final class EngineGauges implements Gauges {
         .max(Comparator.comparingDouble(disk -> (double) disk.usedBytes() / disk.totalBytes()));
   }
 
-  /**
-   * A container does not see the engine's directories, but has its root and this file from them.
-   */
+  /** In a container the engine's directories are hidden, but / and /etc/hostname lie on them. */
   private Optional<DiskUse> diskOfOwnContainer() {
     return host.ownContainer()
         .flatMap(questions::container)
         .flatMap(any -> fullest(List.of(host.root(), host.root().resolve("etc/hostname"))));
   }
 
-  /** A socket may lead into a virtual machine, and TCP to a twin of this one. */
+  /** Whether the engine is on this machine. A socket may lead to a VM, TCP to a similar host. */
   private boolean isHere(JsonNode told) {
     return host.matches(told.path("KernelVersion").asText(""), told.path("MemTotal").asLong())
         && (bySocket || told.path("Name").asText("").equals(HostFacts.hostname()));

@@ -24,7 +24,7 @@ final class EngineGuests {
 
   private EngineGuests() {}
 
-  /** In the order of their ids. Asks nothing where no network is attachable. */
+  /** Returns the containers sorted by id. Makes no request if no network is attachable. */
   static List<MemberRow> of(Site site, EngineQuestions questions) {
     // The leader only notes that a network with a local driver is in use.
     List<NetworkId> attachable =
@@ -49,7 +49,7 @@ final class EngineGuests {
         .toList();
   }
 
-  /** A stopped container knows its network by id, and could not start on a recreated one. */
+  /** Whether a standalone container needs the network. It could not start on a recreated one. */
   static boolean dependOn(EngineNetwork network, EngineQuestions questions) {
     return network.label(OverlayLabels.ATTACHABLE).equals("true")
         && questions.allContainers().stream()
@@ -57,7 +57,7 @@ final class EngineGuests {
             .anyMatch(listed -> ContainerEndpoint.needs(listed, network));
   }
 
-  /** A copy of a task has its labels, and a task may be renamed: then the address tells. */
+  /** Also checks the address, because labels can be copied and a task's container renamed. */
   private static boolean isGuest(Site site, JsonNode listed, List<MemberRow.Address> addresses) {
     if (addresses.isEmpty() || ContainerName.isTasks(listed)) {
       return false;

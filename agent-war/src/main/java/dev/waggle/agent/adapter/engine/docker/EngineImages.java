@@ -23,7 +23,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds out what a pull has brought, and removes it again. Shared between threads. */
+/** Records which images were pulled, and removes them on request. Thread-safe. */
 final class EngineImages implements ImageStore {
   private static final Logger LOG = System.getLogger(EngineImages.class.getName());
 
@@ -31,7 +31,7 @@ final class EngineImages implements ImageStore {
   private final DockerClient client;
   private final Queue<Pulled> pulls = new ConcurrentLinkedQueue<>();
 
-  /** By name, for pulls under way: tasks that share a pull share this. */
+  /** The state before each running pull, by image name. Tasks that share a pull share this. */
   private final Map<String, CompletableFuture<Optional<Before>>> befores =
       new ConcurrentHashMap<>();
 
@@ -60,7 +60,7 @@ final class EngineImages implements ImageStore {
     }
   }
 
-  /** Runs a pull and returns its error. In doubt nothing is noted, and the task goes on. */
+  /** Runs and records a pull, and returns its error. A failure to record it is ignored. */
   Optional<String> noting(String name, Supplier<Optional<String>> pull) {
     CompletableFuture<Optional<Before>> own = new CompletableFuture<>();
     CompletableFuture<Optional<Before>> first = befores.putIfAbsent(name, own);
@@ -81,7 +81,7 @@ final class EngineImages implements ImageStore {
     }
   }
 
-  /** Each task pulls its tag again, and a list of all images is too slow for that. */
+  /** Lists all images only if the name is new: every task pulls, and the list is slow. */
   private Before before(String name) {
     Optional<String> named = questions.image(name).map(EngineAnswers::id);
     return new Before(named, named.map(Set::of).orElseGet(questions::imageIds));
@@ -146,7 +146,7 @@ final class EngineImages implements ImageStore {
     }
   }
 
-  /** Checks first: an engine drops other names with the one that it is asked to remove. */
+  /** Checks all the image's names first, because removing one name may drop others too. */
   private Result removeUnlessHeld(Removal removal) {
     Optional<JsonNode> image = questions.image(removal.id());
     if (image.isEmpty()) {
@@ -184,7 +184,7 @@ final class EngineImages implements ImageStore {
     return Result.REMOVED;
   }
 
-  /** Clean-up removes no volume, and without its container nothing ever would. */
+  /** Such a container stays: clean-up never removes volumes, so the volume would leak. */
   private static boolean hasAnonymousVolume(JsonNode container) {
     return container
         .path("Mounts")
@@ -196,7 +196,7 @@ final class EngineImages implements ImageStore {
     try {
       command.exec();
     } catch (NotFoundException e) {
-      return; // it is gone: what was wanted
+      return; // already removed
     }
   }
 

@@ -12,13 +12,13 @@ import java.util.Optional;
 
 /** A network as the engine lists it. */
 record EngineNetwork(JsonNode listed) {
-  /** The swarm's name for a network, or one with its id if the engine has given that away. */
+  /** Returns the swarm network's name, or a name with its id if the plain name is taken. */
   static String freeName(String name, NetworkId id, List<EngineNetwork> all) {
     boolean taken = all.stream().anyMatch(network -> network.name().equals(name));
     return taken ? StandInNames.second(name, id.value()) : name;
   }
 
-  /** The one that stands for a network of the swarm. */
+  /** Finds the engine network that represents a swarm network. */
   static Optional<EngineNetwork> find(NetworkId id, List<EngineNetwork> all) {
     return all.stream().filter(network -> network.standsFor(id)).findFirst();
   }
@@ -30,7 +30,7 @@ record EngineNetwork(JsonNode listed) {
         .equals(id.value());
   }
 
-  /** Whose it is, if it can have no labels. */
+  /** Parses the owner from the name. A {@code --config-from} network cannot have labels. */
   Optional<StandInNames.Mark> mark() {
     return configFrom().isEmpty() ? Optional.empty() : StandInNames.mark(name());
   }
@@ -43,7 +43,7 @@ record EngineNetwork(JsonNode listed) {
     return listed.path("Name").asText("");
   }
 
-  /** Empty text if it has none; so for all that follow. */
+  /** Returns an empty string if the label is absent, as do the other string getters. */
   String label(String name) {
     return listed.path("Labels").path(name).asText("");
   }

@@ -29,10 +29,10 @@ final class EnginePaths {
   EnginePaths(NetworkRequests engine, DiskReads reads, JsonNode info) {
     this.engine = engine;
     this.reads = reads;
-    // Before 23 all engines of a machine have one id.
+    // Before version 23, all engines on a machine share one id.
     this.storage =
         HostPaths.storage(info.path("ID").asText("") + info.path("DockerRootDir").asText(""));
-    // Another kernel is that of a virtual machine, as with Docker Desktop.
+    // A different kernel means that the engine runs in a VM, as with Docker Desktop.
     this.files =
         EngineAnswers.dataRoot(info)
             .filter(
@@ -49,10 +49,10 @@ final class EnginePaths {
     return reads.read(path, this::find);
   }
 
-  /** Whether the node sees that it is empty. The engine cannot tell. */
+  /** Whether the node can see that the directory is empty. The engine's API cannot tell. */
   boolean isEmpty(String directory) {
     try {
-      // With the dot it never shares a read with a look, which needs the engine's word.
+      // The dot gives this read its own key, so a read that must ask the engine never joins it.
       return files
           .filter(own -> reads.read(directory + "/.", own::look).content() == Content.EMPTY)
           .isPresent();
@@ -69,7 +69,7 @@ final class EnginePaths {
     if (seen.content() != Content.MISSING && seen.content() != Content.UNKNOWN) {
       return seen;
     }
-    // From the top, so that one probe settles all paths of a project that is not here.
+    // Probe from the root down, so that one missing parent settles all paths below it.
     String whole = LocalData.normalized(path);
     String anchor = seen.anchor();
     Content content = Content.FILLED;

@@ -36,7 +36,7 @@ final class EngineQuestions {
 
   private final DockerHttpClient http;
 
-  /** The lists of the present {@link #together}, by path; none outside of it. */
+  /** Lists cached during {@link #together}, by request path. */
   private final Map<String, List<JsonNode>> shared = new HashMap<>();
 
   private boolean shares;
@@ -59,30 +59,26 @@ final class EngineQuestions {
     }
   }
 
-  /** The networks have been changed, so they are listed again. */
+  /** Drops the cached network list after a change. */
   void forgetNetworks() {
     shared.remove(NETWORKS);
   }
 
-  /** What the engine is and has; of a machine without processors the managers would move tasks. */
+  /** Rejects an answer without CPUs, which would make the managers move the node's tasks. */
   JsonNode info() {
     return ask("/info", "")
         .filter(info -> info.path("NCPU").asLong() > 0)
         .orElseThrow(() -> EngineFailure.unclear("the engine's answer to /info is incomplete"));
   }
 
-  /**
-   * A container in whatever state; empty if there is none.
-   *
-   * @param reference its id or name
-   */
+  /** Inspects a container by id or name, in any state. */
   Optional<JsonNode> container(String reference) {
     return ask("/containers/" + reference + "/json", "");
   }
 
   /**
-   * All containers that have these labels. Only a list says that there is none: what answers while
-   * an engine starts may know no such question.
+   * Lists all containers with these labels. A 404 is a failure, not an empty list: it may come from
+   * whatever serves the socket while the engine starts.
    *
    * @param labels each {@code name} or {@code name=value}
    */
@@ -110,7 +106,7 @@ final class EngineQuestions {
     return ask("/exec/" + id + "/json", "");
   }
 
-  /** For {@code /version} an engine starts programs, and those before 29 serve all old versions. */
+  /** Skips the costly {@code /version} before engine 29: those serve all old API versions. */
   ExecFrame.Ready apiVersions() {
     Optional<ApiVersion> highest = highestApi();
     Optional<JsonNode> told =
@@ -169,12 +165,11 @@ final class EngineQuestions {
     return listed;
   }
 
-  /** A volume; empty if there is none. */
   Optional<JsonNode> volume(String name) {
     return ask("/volumes/" + name, "");
   }
 
-  /** All of the driver {@code local}. An engine only warns if its list is incomplete. */
+  /** Lists the {@code local} driver's volumes. A warning means that the list is incomplete. */
   List<JsonNode> localVolumes() {
     return ask("/volumes", "filters={\"driver\":[\"local\"]}")
         .filter(answer -> answer.has("Volumes") && answer.path("Warnings").isEmpty())
@@ -184,7 +179,7 @@ final class EngineQuestions {
         .toList();
   }
 
-  /** Of all drivers that answer. */
+  /** Lists the volumes of all drivers that respond. */
   List<JsonNode> volumes() {
     return ask("/volumes", "").stream()
         .flatMap(answer -> answer.path("Volumes").valueStream())
@@ -201,11 +196,7 @@ final class EngineQuestions {
     return image(name).isPresent();
   }
 
-  /**
-   * An image; empty if there is none.
-   *
-   * @param reference its id or name
-   */
+  /** Inspects an image by id or name. */
   Optional<JsonNode> image(String reference) {
     return ask("/images/" + reference + "/json", "");
   }

@@ -19,10 +19,10 @@ import java.util.stream.Stream;
  * the running engine started.
  */
 final class EngineShutdown {
-  /** What an engine writes if it has not seen the exit. */
+  /** The exit code that the engine records if it has not seen the exit. */
   private static final int UNKNOWN = 255;
 
-  /** Also a clean exit, SIGKILL and SIGTERM. */
+  /** The exit codes that a shutdown can cause: unknown, clean, SIGKILL and SIGTERM. */
   private static final Set<Integer> EXIT_CODES = Set.of(UNKNOWN, 0, 137, 143);
 
   private final EngineClients clients;
@@ -34,9 +34,9 @@ final class EngineShutdown {
   }
 
   /**
-   * While the engine shuts down, this fails for now, or waits if systemd holds the socket.
+   * During an engine shutdown this throws a temporary failure, or waits if systemd has the socket.
    *
-   * @param container the inspect response of one that has exited
+   * @param container the inspect response of an exited container
    */
   boolean hasStopped(JsonNode container) {
     int exitCode = container.at("/State/ExitCode").asInt();
@@ -58,8 +58,8 @@ final class EngineShutdown {
   }
 
   /**
-   * Each start creates the default bridge network again, if there is one, and the socket, unless
-   * systemd holds it. A time in the future is from before the clock was set back.
+   * Estimates the engine's start time. Each start recreates the default bridge, if any, and the
+   * socket, unless systemd holds it. A future time is ignored: the clock was set back since.
    */
   private Optional<Instant> startOfEngine(EngineQuestions questions) {
     Optional<Instant> bridge =

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The addresses of an engine's standalone containers, by two lists and few inspections. */
+/** Reads the addresses of standalone containers, with two list requests and few inspects. */
 record EngineTenants(EngineQuestions questions) implements Tenants {
   @Override
   public Map<NetworkId, Tenancy> on(List<NetworkRow> rows) {
@@ -54,7 +54,7 @@ record EngineTenants(EngineQuestions questions) implements Tenants {
           case "exited", "dead" -> Tenancy.State.EXITED;
           default -> Tenancy.State.ACTIVE;
         };
-    // A list has no restart policy, and only an address that is wanted elsewhere depends on it.
+    // The restart policy costs an inspect, and matters only if another node wants the address.
     boolean wanted =
         fixed.flatMap(ip -> row.leasing().filter(one -> one.wanted().contains(ip))).isPresent();
     // Compose names an address at the create, and the engine lists it from then on.

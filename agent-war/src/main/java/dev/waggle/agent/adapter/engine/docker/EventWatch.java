@@ -21,7 +21,7 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
   private static final String KILL = "kill";
   private static final String DIE = "die";
 
-  /** What may change a task without this node's doing. */
+  /** The events that can change a task's state without any action by this node. */
   static final String[] TELLING = {START, KILL, DIE, "oom", "destroy", "health_status"};
 
   private final Consumer<Event> heard;
@@ -30,11 +30,11 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
   private volatile boolean ended;
 
   /**
-   * Of the containers of a node.
+   * Watches the containers of a node.
    *
-   * @param starting tasks whose containers the node has had started: what the engine tells of that
-   *     is known, and taken out here
-   * @param isKnown whether a container is a task's; one from a committed image has its labels, too
+   * @param starting tasks that the node is starting. A task's next event removes it from the set,
+   *     and is ignored if it is the start.
+   * @param isKnown whether a container id is a task's. A committed image copies the task's labels.
    */
   EventWatch(
       Set<TaskId> starting, Predicate<String> isKnown, Engine.Changes changed, Runnable broken) {
@@ -46,7 +46,7 @@ final class EventWatch extends ResultCallback.Adapter<Event> {
     this.broken = broken;
   }
 
-  /** The engine begins to answer, which opens again what was closed before. */
+  /** The superclass reopens a closed callback when the response starts, so close it again. */
   @Override
   public void onStart(Closeable stream) {
     super.onStart(stream);

@@ -27,7 +27,7 @@ final class FormerGateways {
   private static final Logger LOG = System.getLogger(FormerGateways.class.getName());
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** A gateway is its own next hop, so the rule rests when the container is connected again. */
+  /** The rules stop matching when the container reconnects: the gateway is then the next hop. */
   private static final String RULES =
       """
     add table ip waggle_left
@@ -65,7 +65,7 @@ final class FormerGateways {
   }
 
   /**
-   * @param hasRelays whether the mesh is there; else its relays are as silent as the gateway
+   * @param hasRelays whether the mesh exists. If not, queries to its DNS relays are blocked too.
    */
   void close(boolean hasRelays) {
     Set<Closed> wanted = new HashSet<>();
@@ -105,7 +105,7 @@ final class FormerGateways {
 
   private static void install(JsonNode shown, String rules) {
     long pid = shown.at("/State/Pid").asLong();
-    // Only in a namespace of its own, and only if that pid is the container's here, too.
+    // Skip shared network namespaces, and a pid that is another process in our pid namespace.
     if (shown.at("/HostConfig/NetworkMode").asText("").startsWith("container:")
         || ContainerEndpoint.allOf(shown).has("host")
         || ContainerMounts.of(Proc.HOST, pid, EngineAnswers.id(shown)).mounts().isEmpty()) {
@@ -125,7 +125,7 @@ final class FormerGateways {
     }
   }
 
-  /** The servers that a node gave it, the gateway first. A user can write any label. */
+  /** Parses the nameservers that a node set, gateway first. Users can forge this label. */
   private static List<String> filled(JsonNode listed) {
     try {
       String label = listed.path("Labels").path(StandaloneDns.LABEL).asText("");

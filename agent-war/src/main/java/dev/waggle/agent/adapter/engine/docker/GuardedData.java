@@ -29,7 +29,7 @@ import java.util.TreeMap;
 
 /**
  * Applies a task's {@link DataGuard}. A task that must wait gets an unclear failure: it is tried
- * again, and the breaker holds nothing against the engine.
+ * again, and the circuit breaker does not count it.
  */
 final class GuardedData {
   private final AssignedTask task;
@@ -46,21 +46,21 @@ final class GuardedData {
     this.disks = disks;
   }
 
-  /** Also here, or a task that waits would ask its registry each second. */
+  /** Checks the data before the pull too, or a waiting task would pull every second. */
   void beforePull() {
     if (!guard.expected().isEmpty()) {
       requireExpected(dataOf(withKeptVolumes().orElse(spec)));
     }
   }
 
-  /** The task as its container is created; empty if its image is needed for that, and missing. */
+  /** Returns the task with its kept volumes named; empty if that needs an image that is missing. */
   Optional<AssignedTask> beforeCreate() {
     Optional<TaskSpec> kept = withKeptVolumes();
     kept.map(this::dataOf).ifPresent(this::requireExpected);
     return kept.map(named -> task.withTask(task.task().withSpec(named)));
   }
 
-  /** A created container holds its volumes, but not its paths. */
+  /** Checks host paths again: a created container protects only its volumes from removal. */
   void beforeStart() {
     List<LocalData> mounted = dataOf(spec);
     requireExpected(mounted.stream().filter(data -> data.path().isPresent()).toList());
@@ -82,7 +82,7 @@ final class GuardedData {
             || user.service().equals(StackName.shortName(stack(), task.serviceName())));
   }
 
-  /** Another project may mount a directory above it for reasons of its own. */
+  /** Fails if the container writes the data. Other projects may mount a parent directory. */
   private void refuseWriter(DataUser user, LocalData data) {
     if (user.mounts().stream()
         .filter(UsedMount::writable)
@@ -146,7 +146,7 @@ final class GuardedData {
         : Optional.of(spec);
   }
 
-  /** As for the engine, a mount of a parent directory does not cover a {@code VOLUME}. */
+  /** Names all anonymous volumes. As in Docker, a parent's mount does not cover a VOLUME. */
   private TaskSpec keeping(List<String> ofImage) {
     ContainerSpec container = spec.containerOrEmpty();
     List<Mount> mounts = new ArrayList<>(container.mountsOrEmpty());

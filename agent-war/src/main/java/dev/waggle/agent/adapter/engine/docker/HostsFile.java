@@ -18,7 +18,7 @@ final class HostsFile {
   private HostsFile() {}
 
   /**
-   * @param extra those of the spec, each {@code IP NAME}; further names are dropped, as by Docker
+   * @param extra the spec's hosts, each {@code IP NAME}; further names are dropped, as by Docker
    * @param hostGateways what {@code host-gateway} stands for; asked only if it is used
    */
   static String of(

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * The {@link PinnedName}s in the tasks' {@code /etc/hosts}. A running task reads that file and may
- * append to it. So a line is added at the end, and is taken back by one byte that makes it a
- * comment. A task can also block each open for 45 s with a lease, so no file is opened under the
- * monitor. Thread-safe.
+ * append to it. So a line is added at the end, and is removed by overwriting its first byte with
+ * {@code #}. A task can also block each open for 45 s with a file lease, so no file is opened under
+ * the monitor. Thread-safe.
  */
 final class HostsPins {
   private static final Logger LOG = System.getLogger(HostsPins.class.getName());
@@ -72,10 +72,10 @@ final class HostsPins {
     }
   }
 
-  /** Returns at once. A failed update is repeated at the next call. */
+  /** Updates the files in the background. A failed update is retried at the next call. */
   synchronized void keep(Map<TaskId, List<PinnedName>> wanted) {
     if (!listed) {
-      // The JVM before may have left pins.
+      // The previous agent process may have left pins.
       Stream.ofNullable(directory.toFile().list())
           .flatMap(Stream::of)
           .filter(Ids::isWellFormed)
@@ -130,7 +130,7 @@ final class HostsPins {
     }
   }
 
-  /** Takes lines back first: that needs no free space. */
+  /** Comments out old lines before it appends new ones, because that works on a full disk. */
   private void update(TaskId task) throws IOException {
     try (FileChannel file =
         FileChannel.open(file(task), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -159,7 +159,7 @@ final class HostsPins {
     try {
       Files.writeString(file(task), line + "\n", StandardOpenOption.APPEND);
     } catch (IOException e) {
-      file.truncate(size); // a part of a line has no mark, and would stay for ever
+      file.truncate(size); // a partial line lacks the MARK and would never be removed
       throw e;
     }
   }

@@ -22,7 +22,7 @@ final class ImagePuller implements AutoCloseable {
   private static final Logger LOG = System.getLogger(ImagePuller.class.getName());
   private static final int MOST_KEPT = 1_000;
 
-  /** Registries redirect to signed URLs, and engines quote them. */
+  /** Matches URL queries, to hide them: engine errors may quote a registry's signed URL. */
   private static final Pattern QUERY = Pattern.compile("(https?://[^\\s\"?]*+\\?)[^\\s\"]*+");
 
   /** How a pull ends when the engine or its containerd shuts down. */
@@ -56,7 +56,7 @@ final class ImagePuller implements AutoCloseable {
     store = Optional.of(images);
   }
 
-  /** Tries to get the newest image. A registry's refusal is only noted: the node may have one. */
+  /** Pulls the newest image. A registry error is only recorded: the node may have the image. */
   void pull(AssignedTask task, Consumer<Progress> progress) {
     ImageRef image = new ContainerSpecTranslator(task).image();
     if (preferOffline || image.isBareId()) {
@@ -72,14 +72,14 @@ final class ImagePuller implements AutoCloseable {
     if (error.filter(CUT_OFF.asPredicate()).isPresent()) {
       throw EngineFailure.unclear("the engine broke off the pull: " + error.get());
     }
-    // Once for each reason: a registry that is away is away for every task.
+    // Log each error once: a registry that is down fails the pull of every task.
     if (!error.equals(errors.put(wanted, error))) {
       error.ifPresent(
           why -> LOG.log(Level.INFO, "image {0} could not be pulled: {1}", wanted, why));
     }
   }
 
-  /** What the engine's "not found" at a create means, given the pull before it. */
+  /** Explains a "not found" from a container create by the result of the preceding pull. */
   EngineFailure explain(AssignedTask task, EngineFailure notFound) {
     WantedImage wanted = wanted(task);
     Optional<String> error = errors.get(wanted);
@@ -92,7 +92,7 @@ final class ImagePuller implements AutoCloseable {
             () -> EngineFailure.unclear("the image was removed after its pull: pulling it again"));
   }
 
-  /** The same for an image that is found missing before the create. */
+  /** Like {@link #explain}, for an image that is found missing before the create. */
   EngineFailure missing(AssignedTask task) {
     return explain(task, EngineFailure.fatal("No such image: " + wanted(task).name()));
   }

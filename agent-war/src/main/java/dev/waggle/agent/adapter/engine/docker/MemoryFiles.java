@@ -27,8 +27,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Files with the bytes of secrets and configs, on a file system that is in memory only: {@code
- * <base>/<node>/<task>/<place>}. {@link TaskFiles} says when they have bytes. Nobody else can read
- * the directory.
+ * <base>/<node>/<task>/<place>}. {@link TaskFiles} decides when they are filled. Nobody else can
+ * read the directory.
  */
 final class MemoryFiles {
   private static final int OTHERS_READ = 0b100;
@@ -45,16 +45,16 @@ final class MemoryFiles {
   private volatile Optional<Path> known = Optional.empty();
 
   /**
-   * Over the first of these directories that is in memory and can be written to.
+   * Uses the first of these directories that is in memory and writable.
    *
-   * @param mayGive whether files can be given to other users, as root can
+   * @param mayGive whether this process may chown files, as root can
    */
   MemoryFiles(List<Path> parents, boolean mayGive) {
     this.parents = List.copyOf(parents);
     this.mayGive = mayGive;
   }
 
-  /** Where this host has such a file system. */
+  /** Uses the host's usual tmpfs directories. */
   static MemoryFiles ofHost() {
     boolean root = isCalledRoot();
     List<Path> parents = new ArrayList<>();
@@ -69,7 +69,7 @@ final class MemoryFiles {
     return new MemoryFiles(parents, OwnUser.isRoot());
   }
 
-  /** Says where the files are, and no more: containers that were made before know them by path. */
+  /** Chooses only the directory, not privileges. Existing containers depend on that path. */
   private static boolean isCalledRoot() {
     return "root".equals(System.getProperty("user.name"));
   }
@@ -79,7 +79,7 @@ final class MemoryFiles {
     return found().map(base -> base.resolve(task.node().value()).resolve(task.task().value()));
   }
 
-  /** Makes so many empty files for a task, for the engine to find; gives their paths. */
+  /** Creates empty files as mount sources for the task's container, and returns their paths. */
   List<Path> reserve(TaskRef task, int number) {
     if (number == 0) {
       return List.of();
@@ -99,7 +99,7 @@ final class MemoryFiles {
     }
   }
 
-  /** Fills them; what was in them is replaced. */
+  /** Writes the task's files, replacing their contents. */
   void write(TaskRef task, List<ContainerFile> files, ContainerSecurity security) {
     List<Path> paths = reserve(task, files.size());
     for (ContainerFile file : files) {
@@ -120,8 +120,8 @@ final class MemoryFiles {
   }
 
   /**
-   * Such an engine's containers keep the {@code noexec} of the host's {@code /run}. So the base
-   * becomes a mount of its own without it, until the next boot.
+   * Remounts the base directory with {@code exec}, until the next boot. With SELinux or {@code
+   * userns-remap}, containers would inherit {@code noexec} from the host's {@code /run}.
    */
   private void allowExecution() {
     if (remounted.compareAndSet(false, true) && Programs.find("mount").isPresent()) {
@@ -176,7 +176,7 @@ final class MemoryFiles {
     return tasks;
   }
 
-  /** Each directory on the way is checked: what somebody else has put there is not ours. */
+  /** Returns the node's directory, if this user owns both it and its parent. */
   private Optional<Path> ofNode(NodeId node) {
     return found()
         .filter(MemoryFiles::isMine)
@@ -222,7 +222,7 @@ final class MemoryFiles {
     }
   }
 
-  /** In a directory that all can write to, somebody else may have been first. */
+  /** Creates a private directory. In a world-writable parent another user may have been first. */
   private static void make(Path directory) throws IOException {
     try {
       Files.createDirectory(directory, OWNERS);
@@ -240,7 +240,7 @@ final class MemoryFiles {
           && Files.getAttribute(directory, "unix:uid", LinkOption.NOFOLLOW_LINKS)
               .equals(OwnUser.number());
     } catch (IOException e) {
-      return false; // it has gone meanwhile
+      return false; // deleted meanwhile
     }
   }
 
@@ -255,7 +255,7 @@ final class MemoryFiles {
       }
       Files.deleteIfExists(directory);
     } catch (NoSuchFileException e) {
-      return; // it is gone: what was wanted
+      return; // already deleted
     } catch (IOException e) {
       throw EngineFailure.temporary("deleting " + directory + ": " + e.getMessage(), e);
     }

@@ -22,8 +22,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Changes an engine's networks and who is on them. The requests are plain JSON, since docker-java's
- * classes lack fields that we need. Calls throw {@link EngineFailure} unless they say otherwise.
+ * Changes an engine's networks and their endpoints. The requests are plain JSON, since
+ * docker-java's classes lack fields that we need. Calls throw {@link EngineFailure} unless they say
+ * otherwise.
  */
 final class NetworkRequests {
   private final DockerHttpClient http;
@@ -35,7 +36,7 @@ final class NetworkRequests {
   }
 
   /**
-   * @param settings all but the name
+   * @param settings the request body without the name
    */
   void create(String name, Map<String, Object> settings) {
     Map<String, Object> body = new TreeMap<>(settings);
@@ -66,7 +67,7 @@ final class NetworkRequests {
   }
 
   /**
-   * @param network its name; it may be gone
+   * @param network the network's name; the network may no longer exist
    */
   void disconnect(String container, String network) {
     change(

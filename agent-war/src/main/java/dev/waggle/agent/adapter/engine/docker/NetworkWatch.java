@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** Tells when an engine makes or removes a network, and when a guest comes or goes. */
+/** Reports when networks are created or removed, and when standalone containers join or leave. */
 final class NetworkWatch {
   private static final String CONTAINER = "container";
 
@@ -43,7 +43,7 @@ final class NetworkWatch {
     listener.ifPresent(Runnable::run);
   }
 
-  /** These are the engine's networks now. */
+  /** Updates the set of attachable networks from the engine's current list. */
   void follow(List<EngineNetwork> all) {
     attachable =
         all.stream()
@@ -55,7 +55,7 @@ final class NetworkWatch {
             .collect(Collectors.toSet());
   }
 
-  /** Begins to listen unless it does. The engine repeats what happens until it answers. */
+  /** Subscribes to events, if needed. {@code since} covers the time until the stream opens. */
   void resume() {
     if (listener.isPresent() && listening.compareAndSet(false, true)) {
       Instant now = Instant.now();
@@ -89,8 +89,8 @@ final class NetworkWatch {
   }
 
   /**
-   * A container that starts joins its networks before the engine lists it as running. It may be
-   * another node's task with a host port.
+   * Whether a foreign container has started. Its connect event is too early: it is not yet listed
+   * as running. It may also be another node's task with a host port.
    */
   private boolean startsGuest(Event event) {
     return "start".equals(event.getAction())

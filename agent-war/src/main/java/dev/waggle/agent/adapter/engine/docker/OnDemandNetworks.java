@@ -25,15 +25,16 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Networks of the swarm whose driver is local, such as bridge and macvlan. As in Docker, the engine
- * has one from its first task here to its last. It also stays while a standalone container is on
- * it, even a stopped one, which could not start on a recreated network. Shared between threads.
+ * Networks of the swarm whose driver is local, such as bridge and macvlan. As in Docker, such a
+ * network exists on the engine only while tasks use it. It also stays while a standalone container
+ * is on it, even a stopped one, which could not start on a recreated network. Shared between
+ * threads.
  */
 final class OnDemandNetworks {
   private static final Logger LOG = System.getLogger(OnDemandNetworks.class.getName());
   private static final String LABEL = "dev.waggle.network.on-demand";
 
-  /** How long a network waits for the container for which it was provided. */
+  /** How long a new network is kept while its container is not created yet. */
   private static final Duration RESERVED = Duration.ofSeconds(30);
 
   private final EngineQuestions questions;
@@ -64,7 +65,7 @@ final class OnDemandNetworks {
               : EngineNetwork.freeName(network.name(), network.id(), all),
           settings(network));
     } catch (EngineFailure.Fatal refused) {
-      failure = refused; // unless another node of this engine was first
+      failure = refused; // ignored if another node on this engine has just created the network
     }
     found = theOne(network, questions.networks());
     if (found.isEmpty()) {
@@ -73,15 +74,15 @@ final class OnDemandNetworks {
     return found.get();
   }
 
-  /** A task has stopped: removes those that nothing needs. Never fails. */
+  /** Removes unused networks after a task has stopped. Never fails. */
   void sweep() {
     sweep(true);
   }
 
   /**
-   * Removes those whose last standalone container is gone. Never fails.
+   * Removes the networks whose last standalone container is gone. Never fails.
    *
-   * @param networks the swarm's attachable ones
+   * @param networks the swarm's attachable networks
    */
   void follow(List<Network> networks) {
     synchronized (this) {
@@ -130,7 +131,7 @@ final class OnDemandNetworks {
     return Set.of("exited", "dead").contains(listed.path("State").asText(""));
   }
 
-  /** Engines before 25 make two of one name if two nodes ask at once; the older one stays. */
+  /** Removes duplicates and keeps the oldest. Before engine 25, racing creates both succeed. */
   private Optional<EngineNetwork> theOne(Network network, List<EngineNetwork> all) {
     List<EngineNetwork> found =
         all.stream()

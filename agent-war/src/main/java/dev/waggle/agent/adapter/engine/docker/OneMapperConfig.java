@@ -10,8 +10,8 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A configuration whose clients share a mapper. docker-java's own copies one each time it is asked,
- * and a copy begins with nothing: it looks through each class by reflection again.
+ * A configuration whose clients share a mapper. docker-java's default returns a new copy for each
+ * call, and each copy must introspect all classes again.
  */
 final class OneMapperConfig implements DockerClientConfig {
   private final DockerClientConfig given;

@@ -18,15 +18,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps the node's socket working in containers that have the socket itself and no link. They keep
- * the file that was mounted, while each start of the node makes a new one. So the keeper mounts the
- * new one in its place, and names the containers in which it cannot.
+ * Keeps the node's API socket working in containers that mount the socket file directly. Each start
+ * of the node creates a new file, while they keep the old one. This class mounts the new file in
+ * its place, and reports the containers in which that fails.
  */
 final class SocketKeeper implements AutoCloseable {
   private static final Logger LOG = System.getLogger(SocketKeeper.class.getName());
   private static final long PAUSE_MILLIS = 500;
 
-  /** Without a reason it asks the engine after so many pauses. */
+  /** While no socket changes, containers are checked only once in this many pauses. */
   private static final int QUIET_PAUSES = 60;
 
   /** One failure may be a container that is just ending. */
@@ -40,7 +40,7 @@ final class SocketKeeper implements AutoCloseable {
   private final Proc proc;
   private final Thread thread = Threads.daemon("waggle-socket-keeper", this::keep);
 
-  /** By container: in how many rounds in a row it was left without the socket. */
+  /** Consecutive failed remounts, by container id. */
   private final Map<String, Integer> failures = new ConcurrentHashMap<>();
 
   private volatile boolean closed;
@@ -83,7 +83,7 @@ final class SocketKeeper implements AutoCloseable {
     }
   }
 
-  /** Checks all containers; whether nothing is left to try again. */
+  /** Checks all containers. Returns true if nothing needs a retry. */
   boolean round() {
     if (FileStamp.modified(socket.file()).isEmpty()) {
       return true;
@@ -104,7 +104,7 @@ final class SocketKeeper implements AutoCloseable {
     }
   }
 
-  /** False if the outcome is unknown, which is no verdict. */
+  /** Returns false if the check itself failed. That does not count against the container. */
   private boolean check(String id) {
     try {
       Optional<JsonNode> shown =
@@ -127,7 +127,7 @@ final class SocketKeeper implements AutoCloseable {
     }
   }
 
-  /** Where the kernel does not show the container's mounts, its age decides. */
+  /** If the container's mounts are not visible, compares its start time with the socket's. */
   private boolean lacksSocket(JsonNode shown) {
     ContainerMounts mounts = mountsOf(shown);
     Instant started = Instant.parse(shown.path("State").path("StartedAt").asText(""));
@@ -144,7 +144,7 @@ final class SocketKeeper implements AutoCloseable {
         || older && mounts.pointsOf(CURRENT).size() < placesOf(socket.file(), shown).size();
   }
 
-  /** Gives the reason if the container still lacks the socket. */
+  /** Mounts the current socket into the container. Returns the reason if that fails. */
   private Optional<String> remount(JsonNode shown) {
     ContainerMounts mounts = mountsOf(shown);
     if (!placesOf(socket.directory(), shown).contains(SharedSocket.SPARE)) {

@@ -38,7 +38,7 @@ final class SocketMounts implements AutoCloseable {
   private final SharedSocket shared;
   private final SocketKeeper keeper;
 
-  /** Made with the engine's own socket, since it could not mount this node's. */
+  /** Tasks that got the engine's socket, because the engine could not mount the node's. */
   private final Set<TaskRef> withTheEngines = ConcurrentHashMap.newKeySet();
 
   /** Starts a {@link SocketKeeper}. */
@@ -48,7 +48,7 @@ final class SocketMounts implements AutoCloseable {
     keeper.start();
   }
 
-  /** Why the container is of no use any more; empty if it is. */
+  /** Returns the error if the container has lost the API socket for good. */
   Optional<String> defectOf(String container) {
     return Optional.of("the container lost the API socket when its node or engine restarted")
         .filter(any -> keeper.hasLost(container));
@@ -72,7 +72,7 @@ final class SocketMounts implements AutoCloseable {
       if (plan.equals(SocketPlan.NONE)) {
         throw refused;
       }
-      T made = send.apply(request -> {}); // a fault of the task is told again
+      T made = send.apply(request -> {}); // throws again if the task itself is invalid
       LOG.log(
           Level.WARNING,
           "the engine cannot mount this node''s API socket, so task {0} gets the engine''s own socket: {1}",
@@ -83,7 +83,7 @@ final class SocketMounts implements AutoCloseable {
     }
   }
 
-  /** Makes the links, in a container that has not been started; again if they are there. */
+  /** Creates the socket's symlinks in a container that is not started yet. Idempotent. */
   void link(AssignedTask task, DockerClient client, String container) {
     if (withTheEngines.contains(TaskRef.of(task))) {
       return;

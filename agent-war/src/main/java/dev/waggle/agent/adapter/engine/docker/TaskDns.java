@@ -58,7 +58,7 @@ final class TaskDns {
 
   /**
    * @param directory gets a directory for each task with such files
-   * @param info what the engine last said of itself; asking takes it as long as a create
+   * @param info the cached {@code /info} response; that call is as slow as a container create
    */
   TaskDns(EngineQuestions questions, Path directory, Supplier<Optional<JsonNode>> info) {
     this.info = info;
@@ -129,13 +129,13 @@ final class TaskDns {
     }
   }
 
-  /** Before the start: only the container's id tells the host name of a spec without one. */
+  /** Writes /etc/hosts after the create, because the default host name is the container id. */
   void writeHosts(AssignedTask task, String container) {
     Path file = of(task.task().id()).resolve(HOSTS);
     if (!Files.exists(file)) {
       return;
     }
-    // An address that the engine chooses has no line; its resolver answers for the host name.
+    // Addresses that the engine assigns get no line. Its DNS resolves the host name to them.
     String text =
         HostsFile.of(
             spec(task)

@@ -17,18 +17,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The life of a task's {@link MemoryFiles}. The engine mounts a container's sources again for
- * {@code --volumes-from} and {@code docker cp}. So they exist as long as the container, but hold
- * the payloads only for its start. After that each is moved aside, which a mount follows, and an
- * empty file takes its place. Thread-safe; every call may be repeated.
+ * Manages the lifecycle of a task's {@link MemoryFiles}. The engine mounts a container's sources
+ * again for {@code --volumes-from} and {@code docker cp}. So they exist as long as the container,
+ * but hold the payloads only for its start. After that each file is renamed (the running container
+ * keeps it mounted), and an empty file takes its place. Thread-safe; every call may be repeated.
  */
 final class TaskFiles {
   private static final Logger LOG = System.getLogger(TaskFiles.class.getName());
 
-  /** Ends the name of a payload that only the running container has. */
+  /** The suffix of a renamed payload, which only the running container has mounted. */
   private static final String HELD = ".held";
 
-  /** Names the run that got the payloads. A symbolic link is written in one step. */
+  /** A symlink that names the container run that got the payloads. Its creation is atomic. */
   private static final String RUN = "run";
 
   private static final String UNSTARTED = " unstarted";
@@ -43,7 +43,7 @@ final class TaskFiles {
     return memory.reserve(task, number);
   }
 
-  /** Before the container's start. */
+  /** Writes the payloads. Call it just before the container starts. */
   synchronized void write(
       TaskRef task, String container, List<ContainerFile> files, ContainerSecurity security) {
     if (files.isEmpty()) {
@@ -54,7 +54,7 @@ final class TaskFiles {
       throw EngineFailure.unclear("container " + container + " was started meanwhile");
     }
     if (run.isPresent()) {
-      memory.remove(task); // those of a container that is gone, or of a start that was refused
+      memory.remove(task); // left over from a lost container or a refused start
     }
     try {
       memory.write(task, files, security);
@@ -65,9 +65,9 @@ final class TaskFiles {
   }
 
   /**
-   * Follows the task's container as the engine shows it alone.
+   * Updates the files to match the state in the container's inspect response.
    *
-   * @return its defect, if it runs with empty files
+   * @return an error if the container runs with empty files
    */
   Optional<String> follow(TaskRef task, JsonNode shown) {
     JsonNode state = shown.path("State");
@@ -83,7 +83,7 @@ final class TaskFiles {
                 "the container was restarted outside of the swarm, without its secrets and configs");
   }
 
-  /** Follows it as a list shows it. A reboot has taken the files of all that do not run. */
+  /** Like {@link #follow}, for a list entry. Also recreates the files that a reboot has erased. */
   void followListed(TaskRef task, JsonNode listed) {
     rest(task, listed, listed.path("State").asText(""));
   }
@@ -100,7 +100,7 @@ final class TaskFiles {
     }
   }
 
-  /** The container has not run, and will not: its start was refused, or its task has ended. */
+  /** Erases the payloads of a container that has not run and never will. */
   void discard(TaskRef task, JsonNode container) {
     discard(task, EngineAnswers.id(container), count(task, container));
   }
@@ -121,7 +121,7 @@ final class TaskFiles {
     return seal(task, count(task, container), run, ended);
   }
 
-  /** Gives the run that has the payloads. A failure must not hide the container from the agent. */
+  /** Empties the sources and returns the run that got the payloads earlier. Only logs failures. */
   private synchronized Optional<String> seal(TaskRef task, int number, String run, boolean ended) {
     if (number == 0) {
       return Optional.empty();
@@ -149,7 +149,7 @@ final class TaskFiles {
     }
   }
 
-  /** Not deleted: a mount of a deleted file cannot be mounted on, or handed to a sandbox. */
+  /** Renames instead of deleting: a deleted file cannot be mounted over or passed to a sandbox. */
   private static void empty(Path source, Path held) throws IOException {
     if (!Files.exists(held)) {
       Files.move(source, held);

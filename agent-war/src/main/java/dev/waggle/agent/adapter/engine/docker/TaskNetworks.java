@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /** Puts the container of a task on the swarm's networks. Calls may be repeated, on any thread. */
 final class TaskNetworks {
-  /** The capital letter tells a container's address from a port of the host. */
+  /** Temporary errors. "Address" is capitalized for a container IP, but not for a host port. */
   private static final Pattern PASSING =
       Pattern.compile(
           "(^|: )Address already in use$|network \\S+ (not found|is ambiguous)"
@@ -49,12 +49,12 @@ final class TaskNetworks {
     this.onDemand = new OnDemandNetworks(questions, requests);
   }
 
-  /** Whether the task has a network that not every host has by itself. */
+  /** Whether the task uses a network other than host, none and bridge. */
   static boolean areNeededBy(AssignedTask task) {
     return task.task().attachmentsOrEmpty().stream().anyMatch(a -> !isPredefined(a.network()));
   }
 
-  /** A refusal for a network that was just pruned, or an address that is still held, will pass. */
+  /** Makes the failure retryable if a network was just pruned or an address is still in use. */
   static EngineFailure judged(AssignedTask task, EngineFailure failure) {
     return areNeededBy(task) && PASSING.matcher(failure.text()).find()
         ? EngineFailure.unclear(failure.text(), failure)
@@ -104,7 +104,7 @@ final class TaskNetworks {
     List<ContainerEndpoint> wanted = endpoints(task, questions.networks());
     Optional<JsonNode> shown = questions.container(container).map(ContainerEndpoint::allOf);
     if (shown.isEmpty()) {
-      return; // the start says that it is gone
+      return; // the start will report the missing container
     }
     dns.writeHosts(task, container);
     JsonNode held = shown.get();
@@ -119,23 +119,23 @@ final class TaskNetworks {
         .forEach(own -> requests.connect(container, own));
   }
 
-  /** Tells, on any thread, when the bridges should be kept and audited without delay. */
+  /** Sets the listener that is called, on any thread, when the bridges need a check at once. */
   void whenAmiss(Runnable listener) {
     amiss = listener;
   }
 
-  /** Checks a container that the engine shows, as it does after each start. */
+  /** Requests a bridge check if the inspected container needs one. Runs after each start. */
   void check(JsonNode shown) {
     if (form == NetworkForm.MESH
         && (ContainerEndpoint.allOf(shown).valueStream().anyMatch(ContainerEndpoint::isAmiss)
             || !shown.at("/HostConfig/PortBindings").isEmpty()
-            // An older version may have created it: with no next server its view must forward.
+            // Older versions set no fallback nameserver, so the swarm's resolver must forward.
             || shown.at("/HostConfig/Dns").size() == 1)) {
       amiss.run();
     }
   }
 
-  /** The container of a task is gone. */
+  /** Deletes the DNS files of a task whose container was removed. */
   void forget(TaskId task) {
     dns.remove(task);
   }
@@ -148,7 +148,7 @@ final class TaskNetworks {
     return onDemand;
   }
 
-  /** A container has stopped: networks that were made for it alone go. */
+  /** Removes the on-demand networks that are unused after a container has stopped. */
   void release() {
     onDemand.sweep();
   }
@@ -218,8 +218,8 @@ final class TaskNetworks {
   }
 
   /**
-   * To get aliases later a container leaves its network for a moment. That is worth it only to wait
-   * for a health check, and it would close the ports that the engine has opened for the container.
+   * Whether the container gets its aliases at creation. Adding them later needs a reconnect, which
+   * is worth it only to wait for a health check, and would close the container's host ports.
    */
   private boolean isNamedFromTheStart(AssignedTask task) {
     if (task.ports().stream().anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST)) {

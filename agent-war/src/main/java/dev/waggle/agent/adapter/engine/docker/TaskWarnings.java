@@ -28,13 +28,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What an engine will accept of a task and then ignore. A label of the container keeps the warning,
- * so that the task shows it also if the node restarts before it runs.
+ * Warns of task settings that the engine accepts but ignores. A label of the container keeps the
+ * warning, so that the task shows it also if the node restarts before it runs.
  */
 final class TaskWarnings {
   private static final Logger LOG = System.getLogger(TaskWarnings.class.getName());
 
-  /** The task's id follows: an image that is committed from the container inherits its labels. */
+  /** The key ends with the task id, because a committed image inherits the container's labels. */
   private static final String LABEL = "dev.waggle.warning.";
 
   private final AssignedTask task;
@@ -72,7 +72,7 @@ final class TaskWarnings {
     }
   }
 
-  /** Of a container as the engine shows it alone. */
+  /** Reads the warning from a container's inspect response. */
   static Optional<String> of(JsonNode container) {
     JsonNode labels = container.path("Config").path("Labels");
     String task = labels.path(ContainerName.TASK_LABEL).asText("");
@@ -87,7 +87,7 @@ final class TaskWarnings {
         asked.flatMap(VolumeOptions::driverConfig).flatMap(Driver::options).orElse(Map.of());
     Map<String, String> labels =
         new TreeMap<>(asked.flatMap(VolumeOptions::labels).orElse(Map.of()));
-    labels.remove("com.docker.stack.namespace"); // the user did not ask for that one
+    labels.remove("com.docker.stack.namespace"); // added by stack deploy, not by the user
     labels.remove(Label.VOLUMES.key()); // managers read it from the spec
     if (!mount.kind().equals(Optional.of(MountType.VOLUME))
         || name.isEmpty()
@@ -102,7 +102,7 @@ final class TaskWarnings {
             });
   }
 
-  /** The create request tells of a volume that the engine cannot show. */
+  /** Ignores a failure: the container create will report a broken volume. */
   private Optional<JsonNode> volume(String name) {
     try {
       return engine.volume(name).filter(TaskWarnings::isDescribed);
@@ -158,7 +158,7 @@ final class TaskWarnings {
     }
   }
 
-  /** A port that is published as itself still keeps other tasks off the node. */
+  /** Equal published and target ports get no warning: they reserve the port on the node. */
   private void checkPorts() {
     ContainerSpecTranslator translator = new ContainerSpecTranslator(task);
     if (translator.networks().contains("host")

@@ -111,8 +111,8 @@ public final class Cgroups {
   }
 
   /**
-   * The path up to the container's name: its first process may have moved further down. Without
-   * that name the pid is another process's.
+   * Cuts the cgroup path after the container id: the process may have moved to a child cgroup.
+   * Returns empty if the path lacks the id, because the pid then belongs to another process.
    */
   private static Optional<Path> ownPart(String cgroup, String id) {
     Matcher own =

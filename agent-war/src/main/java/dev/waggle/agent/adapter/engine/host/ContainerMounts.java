@@ -20,11 +20,11 @@ public record ContainerMounts(long pid, List<Mounted> mounts) {
 
   /**
    * @param root within the source's file system; ends in {@code //deleted} if that is gone
-   * @param point where the container has it
+   * @param point the mount point in the container
    */
   public record Mounted(String root, String point) {}
 
-  /** In another pid namespace, or with a sandboxed runtime, the pid is not the container's. */
+  /** Finds no mounts if the pid is not the container's, as in another pid namespace or sandbox. */
   public static ContainerMounts of(Proc proc, long pid, String container) {
     List<Mounted> mounts =
         proc.read(pid, "mountinfo").stream()
@@ -49,12 +49,11 @@ public record ContainerMounts(long pid, List<Mounted> mounts) {
     return new String(bytes.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
   }
 
-  /** Where the container has mounts whose source ends so. */
+  /** Returns the mount points whose source has this suffix. */
   public List<String> pointsOf(String ending) {
     return mounts.stream().filter(m -> m.root().endsWith(ending)).map(Mounted::point).toList();
   }
 
-  /** Whether this node can change them. */
   public boolean canBeChanged() {
     return !mounts.isEmpty()
         && OwnUser.isRoot()
@@ -66,14 +65,14 @@ public record ContainerMounts(long pid, List<Mounted> mounts) {
     return run("umount", "--lazy", point);
   }
 
-  /** Both paths are the container's. */
+  /** Both paths are inside the container. */
   public Programs.Ended bind(String source, String point) {
     return run("mount", "--bind", source, point);
   }
 
   /**
-   * The program is the host's, enters the mount namespace by itself, and starts no helper of the
-   * container's. It reads {@code /proc/self} there, so it must be in that pid namespace, too.
+   * Runs the host's program, which enters the mount namespace itself and runs no helper from the
+   * container. It reads {@code /proc/self} there, so it must also join the pid namespace.
    */
   private Programs.Ended run(String program, String... arguments) {
     String target = Long.toString(pid);

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The first process of a container, as this machine's {@code /proc/PID/status} tells of it. */
+/** Reads the signal handling of a container's PID 1 from {@code /proc/PID/status}. */
 public final class FirstProcess {
   private static final long TERM = 1L << 14;
 
-  /** It has a number here, and number 1 in its container: any other process is not meant. */
+  /** Matches only a process that is PID 1 of a nested pid namespace. */
   private static final Pattern FIRST = Pattern.compile("(?m)^NSpid:(\\s+[0-9]+)+\\s+1$");
 
   private static final Pattern HEARD = Pattern.compile("(?m)^Sig(?:Cgt|Blk):\\s+([0-9a-f]{16})$");
@@ -19,15 +19,15 @@ public final class FirstProcess {
   private FirstProcess() {}
 
   /**
-   * Whether a container's first process does not hear {@code SIGTERM}: unlike others it is not
-   * ended by a signal that it does not handle. False if that is not known.
+   * Whether a container's PID 1 ignores {@code SIGTERM}. Unlike other processes, PID 1 is not
+   * terminated by a signal that it does not handle. Returns false if unknown.
    */
   public static boolean isDeaf(long pid) {
     try {
       Path status = Path.of("/proc", Long.toString(pid), "status");
       return isDeaf(Files.readString(status, StandardCharsets.ISO_8859_1));
     } catch (IOException e) {
-      return false; // it has ended, or runs on another machine
+      return false; // the process has exited, or runs on another machine
     }
   }
 

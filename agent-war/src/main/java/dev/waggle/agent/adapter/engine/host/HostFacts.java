@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the kernel of this host says. */
+/** This host's name, platform, CPUs and memory. */
 public final class HostFacts {
   private static final Path HOSTNAME = Path.of("/proc/sys/kernel/hostname");
   private static final Path MEMORY = Path.of("/proc/meminfo");
   private static final Path STATISTICS = Path.of("/proc/stat");
 
-  /** The JVM's names of processors, in the kernel's words. */
+  /** Maps the JVM's architecture names to the kernel's. */
   private static final Map<String, String> KERNEL_NAMES = Map.of("amd64", "x86_64");
 
   private HostFacts() {}
@@ -29,7 +29,7 @@ public final class HostFacts {
     return firstLine(HOSTNAME).orElseGet(HostFacts::hostnameOfNetwork);
   }
 
-  /** Processor in the kernel's words, system in Docker's. */
+  /** Returns the architecture as the kernel names it, and the OS as Docker names it. */
   public static Platform platform() {
     String arch = System.getProperty("os.arch", "unknown");
     String os = System.getProperty("os.name", "unknown").toLowerCase(Locale.ROOT);
@@ -41,15 +41,12 @@ public final class HostFacts {
     return Runtime.getRuntime().availableProcessors();
   }
 
-  /**
-   * How long the processors have stood idle since the start, together; what waited for a disk is
-   * part of it. Zero where the kernel does not tell.
-   */
+  /** Returns the idle and iowait time of all CPUs since boot, or zero if unknown. */
   public static Duration idle() {
     return firstLine(STATISTICS).flatMap(HostFacts::idleIn).orElse(Duration.ZERO);
   }
 
-  /** From a line such as {@code cpu user nice system idle iowait …}. */
+  /** Parses a line such as {@code cpu user nice system idle iowait …}. */
   static Optional<Duration> idleIn(String line) {
     String[] fields = line.split(" +", -1);
     try {
@@ -89,7 +86,7 @@ public final class HostFacts {
     try (Stream<String> lines = Files.lines(file)) {
       return lines.findFirst().map(String::strip).filter(line -> !line.isEmpty());
     } catch (IOException e) {
-      return Optional.empty(); // not Linux, or no /proc here: then there is none
+      return Optional.empty(); // not Linux, or /proc is not mounted
     }
   }
 }

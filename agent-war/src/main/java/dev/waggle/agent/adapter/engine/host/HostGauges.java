@@ -12,12 +12,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * What this whole machine uses.
+ * Reads the CPU, memory and disk usage of the whole machine.
  *
  * @param root the directory that holds {@code proc}
  */
 public record HostGauges(Path root) {
-  /** Of user, nice, system, idle, iowait, irq and softirq. User time includes that of guests. */
+  /** Captures user, nice, system, irq and softirq time. User time includes VM guest time. */
   private static final Pattern BUSY =
       Pattern.compile("cpu +(\\d+) (\\d+) (\\d+) \\d+ \\d+ (\\d+) (\\d+)");
 
@@ -44,7 +44,7 @@ public record HostGauges(Path root) {
             .findAny());
   }
 
-  /** What {@link #machine} can reach; 0 if the kernel does not tell. */
+  /** Returns the machine's total CPUs and memory; 0 if unknown. */
   public Use size() {
     long processors =
         proc("stat")
@@ -70,7 +70,7 @@ public record HostGauges(Path root) {
         .findFirst();
   }
 
-  /** Without the reserved blocks, so that the share is that of {@code df} and of the clean-up. */
+  /** Excludes reserved blocks, so that the percentage matches {@code df} and image clean-up. */
   public static Optional<DiskUse> diskOf(Path path) {
     File file = path.toFile();
     long size = file.getTotalSpace(); // 0 for an error

@@ -29,7 +29,7 @@ public final class HostPaths {
   private static final Path TOP = Path.of("/");
   private static final Pattern MOUNT = Pattern.compile("(?m)^(?:\\S+ ){4}(\\S+) .*? - (\\S+) ");
 
-  /** Not each FUSE: mergerfs and the like are local. */
+  /** Network file systems. Not all FUSE types count: mergerfs, for example, is local. */
   private static final Pattern NETWORK =
       Pattern.compile(
           "nfs4?|cifs|smb3|ceph|lustre|gfs2|ocfs2|gpfs|beegfs|afs"
@@ -47,7 +47,7 @@ public final class HostPaths {
     this.mountinfo = mountinfo;
   }
 
-  /** This process's. An instance serves one query, because it keeps the table of mounts. */
+  /** Returns this process's view. Use it for one query only: it caches the mount table. */
   public static HostPaths own() {
     return of(TOP, ProcessHandle.current().pid());
   }
@@ -57,8 +57,8 @@ public final class HostPaths {
   }
 
   /**
-   * Those among which the engine keeps its data; empty if this node cannot see them. A node in a
-   * container finds them through the host's first process.
+   * Returns the file system view that contains the engine's data root, or empty if the node cannot
+   * see it. A node in a container reaches it through {@code /proc/1/root}.
    */
   public static Optional<HostPaths> around(Path dataRoot) {
     HostPaths first = of(Proc.ROOT.resolve("1/root"), 1);
@@ -76,13 +76,13 @@ public final class HostPaths {
     }
   }
 
-  /** Names a place of this machine. The boot id tells cloned machines apart. */
+  /** Returns an id for a storage location here. The boot id distinguishes cloned machines. */
   public static String storage(String place) {
     return UUID.nameUUIDFromBytes((BootId.read().orElse("") + " " + place).getBytes(UTF_8))
         .toString();
   }
 
-  /** If the content is unknown, the anchor is the nearest ancestor that can be seen. */
+  /** Examines a path. If it is missing or unreadable, the anchor is its nearest visible parent. */
   public HostPath look(String path) {
     Path anchor = TOP;
     Path real = TOP;
@@ -106,7 +106,7 @@ public final class HostPaths {
     }
   }
 
-  /** The kernel would resolve an absolute link from this process's root, not from the host's. */
+  /** Resolves symlinks itself: the kernel would start absolute ones at this process's root. */
   private Path follow(Path directory, Path name, AtomicInteger links) throws IOException {
     Path next = directory.resolve(name).normalize();
     if (!stat(next).isSymbolicLink()) {
@@ -142,7 +142,7 @@ public final class HostPaths {
 
   private synchronized boolean isNetwork(Path real) {
     for (Path point = real; point != null; point = point.getParent()) {
-      // A look at an automount has just mounted it.
+      // Accessing an automount point has just mounted it, so reread the table.
       if (mounts.isEmpty() || "autofs".equals(mounts.get(point.toString()))) {
         MOUNT
             .matcher(mountinfo.get())

@@ -1,11 +1,11 @@
 package dev.waggle.agent.adapter.engine.host;
 
-/** Whom this JVM runs as. By number: user 0 may be called other than root, and a user nothing. */
+/** The user that this JVM runs as. Uses the uid: user 0 may not be named root, or have no name. */
 public final class OwnUser {
   private static final String LINE = "Uid:";
   private static final int EFFECTIVE = 2;
 
-  /** What the kernel gives to nobody. */
+  /** A uid that no user can have. */
   private static final int NONE = -1;
 
   private OwnUser() {}
@@ -14,7 +14,7 @@ public final class OwnUser {
     return number() == 0;
   }
 
-  /** As {@code unix:uid} of a file has it; nobody's where there is no {@code /proc}. */
+  /** Returns the effective uid, comparable to {@code unix:uid}; -1 without {@code /proc}. */
   public static int number() {
     return Proc.HOST
         .read(ProcessHandle.current().pid(), "status")

@@ -9,11 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a Linux kernel tells of single processes. */
+/** Reads per-process information from {@code /proc}. */
 public interface Proc {
   Path ROOT = Path.of("/proc");
 
-  /** This machine's. */
   Proc HOST =
       new Proc() {
         @Override
@@ -36,10 +35,7 @@ public interface Proc {
         }
       };
 
-  /**
-   * A file below {@code /proc/PID}; empty if the process has ended, is not ours to look at, or the
-   * kernel has no such file.
-   */
+  /** Reads a file below {@code /proc/PID}. Returns empty if it is missing or unreadable. */
   Optional<String> read(long pid, String file);
 
   List<String> threads(long pid);
@@ -48,12 +44,12 @@ public interface Proc {
     return read(pid, "stat").flatMap(ProcStat::parse);
   }
 
-  /** Whether {@link #children} says anything: a kernel can be built without. */
+  /** Whether {@link #children} works. A kernel can be built without that file. */
   default boolean tellsChildren(long pid) {
     return read(pid, "task/" + pid + "/children").isPresent();
   }
 
-  /** Each thread has those that it has made. */
+  /** Returns the children of all threads: the kernel lists them per thread. */
   default List<Long> children(long pid) {
     List<Long> children = new ArrayList<>();
     for (String thread : threads(pid)) {

@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A process as {@code /proc/PID/stat} tells of it. Pid and start time together name a process for
- * as long as the machine runs.
+ * The parsed {@code /proc/PID/stat} of a process. Pid and start time together name a process for as
+ * long as the machine runs.
  *
  * @param startTicks start time in clock ticks since the machine's start
  * @param ownTicks its processor time
- * @param reapedTicks that of the ended children that it has waited for
+ * @param reapedTicks the processor time of its reaped children
  */
 public record ProcStat(
     long pid,
@@ -37,7 +37,7 @@ public record ProcStat(
   private static final int REAPED = 13;
   private static final int START = 19;
 
-  /** Reads a line of a {@code stat} file; empty if it is none. */
+  /** Parses the line of a {@code stat} file. Returns empty if it is malformed. */
   public static Optional<ProcStat> parse(String line) {
     int open = line.indexOf('(');
     int close = line.lastIndexOf(')'); // the name in between may hold anything
@@ -70,11 +70,10 @@ public record ProcStat(
           Files.readString(
               PROC.resolve(Long.toString(pid)).resolve("stat"), StandardCharsets.ISO_8859_1));
     } catch (IOException e) {
-      return Optional.empty(); // it ended while it was checked
+      return Optional.empty(); // the process has exited
     }
   }
 
-  /** All processes of this machine. */
   public static List<ProcStat> all() {
     List<ProcStat> all = new ArrayList<>();
     try (Stream<Path> entries = Files.list(PROC)) {

@@ -19,7 +19,7 @@ final class HostLinks {
   private final List<String> enter;
 
   /**
-   * @param enter runs the command that follows it in the host's network; empty for this JVM's
+   * @param enter a command prefix that enters the host's network namespace; empty for none
    */
   HostLinks(List<String> enter) {
     this.enter = List.copyOf(enter);

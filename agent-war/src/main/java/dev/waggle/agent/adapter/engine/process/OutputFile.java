@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one stream of a process: the older file, the present one, and those that follow it. */
+/** Reads one output stream of a process: the rotated file, the current one, then later ones. */
 final class OutputFile implements Closeable {
   private static final int BUFFER_BYTES = 4 << 10;
 
@@ -65,12 +65,12 @@ final class OutputFile implements Closeable {
     return ahead.isEmpty() ? lastWrite() : ahead.removeFirst();
   }
 
-  /** When that part was begun. */
+  /** Returns the timestamp of the next part. */
   long nanos() {
     return mark.nanosAt(position);
   }
 
-  /** That part; valid until {@link #hasPart} is asked. */
+  /** Returns the next part. The buffer is valid until the next call of {@link #hasPart}. */
   ByteBuffer take() {
     ByteBuffer part = buffer.slice(buffer.position(), partBytes);
     buffer.position(buffer.position() + partBytes);
@@ -88,7 +88,7 @@ final class OutputFile implements Closeable {
         }
       }
     } catch (IOException e) {
-      // It is deleted, and read to its end all the same.
+      // The file was deleted, but the open channel can still be read to its end.
     }
     long end = position + buffer.remaining();
     return new OutputTimes.Mark(
@@ -99,7 +99,7 @@ final class OutputFile implements Closeable {
   }
 
   private boolean fill() throws IOException {
-    // Asked before the read: a file that was set aside by then does not grow any more.
+    // Check for a rotation before the read: a rotated file no longer grows.
     while (inodeOf(log) != inode) {
       if (read()) {
         return true;

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * When a process wrote what. Its supervisor is a shell, for which a time on each line would cost a
- * process. So the agent notes how long the file was at which time, whenever it finds it longer.
+ * Timestamps for a process's output. Its supervisor is a shell, which would have to fork to stamp
+ * each line. So the agent records a mark (length and time) whenever the file has grown.
  *
  * <p>{@code X.times} has pairs of numbers: first the inode of {@code X} and 0, then a length and
  * the time of the last write in nanoseconds. Shared between threads.
@@ -24,12 +24,12 @@ import java.util.concurrent.atomic.AtomicLong;
 final class OutputTimes {
   private static final int PAIR = 2 * Long.BYTES;
 
-  /** A slow task has a note for each line: a search for each would take longer than reading. */
+  /** Marks are read in batches: a slow task has one per line, too many to search for each. */
   private static final int AT_ONCE = 256;
 
   private OutputTimes() {}
 
-  /** What is to run often while the process does; a silent one costs a check of the length. */
+  /** Returns a poll to run while the process lives. Without new output it costs one stat. */
   static Runnable watch(Path log) {
     AtomicLong seen = new AtomicLong();
     return () -> {
@@ -40,7 +40,7 @@ final class OutputTimes {
     };
   }
 
-  /** Notes the file's length if that is news. Without room on the disk, times are less exact. */
+  /** Records a mark if the file has grown. On a full disk, timestamps become less exact. */
   static synchronized void note(Path log) {
     try {
       Map<String, Object> now = Files.readAttributes(log, "unix:ino,size,lastModifiedTime");
@@ -55,16 +55,16 @@ final class OutputTimes {
         }
       }
     } catch (IOException e) {
-      // The lines get the time of the next note, or that of the file.
+      // The lines get the time of the next mark, or the file's modification time.
     }
   }
 
-  /** Runs while nothing is noted: a new file would keep a directory from being deleted. */
+  /** Runs the action while no marks are written: a new file would block a directory's deletion. */
   static synchronized void withoutNotes(Runnable action) {
     action.run();
   }
 
-  /** False if the notes are those of an earlier file. */
+  /** Appends a mark. Returns false if the existing marks belong to a rotated file. */
   private static boolean add(Path log, long inode, long size, long nanos) throws IOException {
     try (FileChannel notes =
         FileChannel.open(
@@ -97,8 +97,8 @@ final class OutputTimes {
   }
 
   /**
-   * The first note by which the file of that inode, now or before {@code log}, was so long, and
-   * some of those after it; none if there is no such note.
+   * Returns a batch of marks, from the first at which the file had at least this length. The inode
+   * selects the current or the rotated log. Empty if there is no such mark.
    */
   static synchronized List<Mark> reaching(Path log, long inode, long length) {
     List<Mark> found = search(notes(log), inode, length);
@@ -146,9 +146,9 @@ final class OutputTimes {
     return log.resolveSibling(log.getFileName() + ".times");
   }
 
-  /** The file had that length at that time. */
+  /** The length of the log file at a point in time. */
   record Mark(long length, long nanos) {
-    /** A byte counts as a nanosecond: no two lines have one time, so a reader can go on by it. */
+    /** Subtracts a nanosecond per byte, so each line has a unique time at which to resume. */
     long nanosAt(long position) {
       return nanos - (length - position);
     }

@@ -86,7 +86,7 @@ final class ProcessBridges implements Bridges {
 
   @Override
   public void watch(Runnable changed) {
-    // Only tasks join these bridges, and each brings its link in order itself.
+    // Nothing to watch: only tasks join these bridges, and each sets up its own link.
   }
 
   @Override

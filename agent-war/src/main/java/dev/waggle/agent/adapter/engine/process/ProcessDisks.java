@@ -8,7 +8,7 @@ import dev.waggle.protocol.data.DataReport;
 import java.util.List;
 import java.util.Map;
 
-/** The data of a node without an engine: only paths. */
+/** Reports the local data of a node without an engine, which has host paths but no volumes. */
 public final class ProcessDisks {
   private final DiskReads reads = new DiskReads();
 

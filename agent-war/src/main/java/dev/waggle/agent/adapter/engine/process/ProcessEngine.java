@@ -49,10 +49,10 @@ import java.util.stream.Stream;
  * only.
  */
 public final class ProcessEngine implements Engine, TaskOutput.Source {
-  /** Of each of a task's two output files. */
+  /** The size at which a task's stdout or stderr file is rotated. */
   public static final long OUTPUT_LIMIT_BYTES = 10_000_000;
 
-  /** The exit code of a task whose end nobody saw, as with Docker. */
+  /** The exit code of a task whose exit was not recorded, as in Docker. */
   static final int LOST = 255;
 
   private static final Duration BEGIN_LIMIT = Duration.ofSeconds(10);
@@ -71,15 +71,15 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
    * Makes the directory if it is not there.
    *
    * @param tasks where each task has a directory of its own
-   * @param bootId names this life of the machine
-   * @throws EngineFailure if this host cannot run processes so
+   * @param bootId identifies the machine's current boot
+   * @throws EngineFailure if this host does not support this runtime
    */
   public ProcessEngine(Path tasks, String bootId) {
     this(tasks, bootId, List.of());
   }
 
   /**
-   * @param enter runs the command that follows it in the host's network; empty for this JVM's
+   * @param enter a command prefix that enters the host's network namespace; empty for none
    */
   ProcessEngine(Path tasks, String bootId, List<String> enter) {
     this.enter = List.copyOf(enter);
@@ -99,7 +99,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     }
   }
 
-  /** What its tasks and this machine use, a new one with each call. */
+  /** Returns a new reader of the resource usage of the tasks and the machine. */
   public Gauges gauges() {
     return new ProcessGauges(tasks);
   }
@@ -180,7 +180,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
       return Optional.of(ContainerView.created(id));
     }
     boolean alive = isAlive(directory);
-    Optional<Integer> exit = directory.exitCode(); // after the check: it is written before the end
+    Optional<Integer> exit = directory.exitCode(); // read last: it is written before the exit
     if (exit.isPresent()) {
       return Optional.of(ContainerView.exited(id, exit.get()).withError(directory.networkError()));
     }
@@ -298,7 +298,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
       if (Files.exists(script) && Arrays.equals(Files.readAllBytes(script), text)) {
         return script; // nothing is written: the disk may be full
       }
-      // A shell reads its script as it goes: the one that runs keeps the old file.
+      // A shell reads its script incrementally, so running supervisors must keep the old inode.
       WholeFile.replace(script, text, WholeFile.PUBLIC);
       return script;
     }
@@ -360,7 +360,7 @@ public final class ProcessEngine implements Engine, TaskOutput.Source {
     Signals.send(directory.stopSignal(), List.of(process.pid()));
   }
 
-  /** Also what has left the session, or outlived the first process. */
+  /** Finds all the task's processes, even those that left its session or outlived its leader. */
   private static Supplier<Collection<Long>> processes(TaskRef ref, TaskDirectory directory) {
     String mark = ProcessLaunch.MARK + "=" + ref.task();
     long agent = ProcessHandle.current().pid();

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Measures plain processes, all tasks in one pass over {@code /proc}. A process is a task's by its
- * session, its parent or its mark, and stays so.
+ * Measures plain processes, all tasks in one pass over {@code /proc}. A process is assigned to a
+ * task once, by its session, its parent or the variable {@link ProcessLaunch#MARK}.
  */
 final class ProcessGauges implements Gauges {
   private static final Logger LOG = System.getLogger(ProcessGauges.class.getName());
@@ -44,7 +44,7 @@ final class ProcessGauges implements Gauges {
   private final LongFunction<Optional<String>> environ;
   private final Map<TaskId, FamilyTime> times = new HashMap<>();
 
-  /** The mark of each process that was seen last time, so that its variables are read once. */
+  /** The task id of each process in the last pass, so that its environment is read only once. */
   private Map<String, String> marks = Map.of();
 
   private Future<Optional<String>> reading = CompletableFuture.completedFuture(Optional.empty());

@@ -15,20 +15,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a task that runs as a process begins with: command, environment, directory, user. */
+/** The command, environment, working directory and user of a task that runs as a process. */
 final class ProcessLaunch {
-  /** Found on every process of a task, also one that left its session. */
+  /** The variable that marks all processes of a task, even those that leave its session. */
   static final String MARK = "WAGGLE_TASK_ID";
 
   /**
-   * The user of tasks where the agent is root and the service names no user: as root a task could
-   * read the node's key, and rule the swarm with it. By number, since a host may lack the name.
+   * The default user of tasks when the agent is root. As root a task could read the node's key and
+   * control the swarm. It is numeric because a host may lack the name.
    */
   private static final String NOBODY = "65534";
 
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
-  /** Run as the task's user: sets the variables that {@code launch.sh} holds open, and goes on. */
+  /** Runs as the task's user: loads the environment from descriptor 3, then execs the command. */
   private static final List<String> WITH_VARIABLES =
       List.of(
           "/bin/sh", "-c", "set=$(cat <&3) && eval \"$set\" && exec \"$@\" 3<&-", "waggle-launch");
@@ -52,7 +52,7 @@ final class ProcessLaunch {
     this.setpriv = setpriv;
   }
 
-  /** Shell text that sets the environment; nothing of the agent's own gets in. */
+  /** Returns a shell script that sets the task's environment. None of the agent's is inherited. */
   String environmentScript() {
     StringBuilder script = new StringBuilder();
     variables()
@@ -69,7 +69,7 @@ final class ProcessLaunch {
   }
 
   /**
-   * What {@code launch.sh} is given: the directory, the change of user, the command.
+   * Returns the arguments of {@code launch.sh}: the directory, the change of user, the command.
    *
    * @throws EngineFailure if there is no such command, directory or user
    */
@@ -94,7 +94,7 @@ final class ProcessLaunch {
     return user.equals(System.getProperty("user.name")) || user.equals("root") && OwnUser.isRoot();
   }
 
-  /** Else the task would end with a number that tells nobody why. */
+  /** Checks that user nobody may run the file. The task would fail with only an exit code. */
   private static void requireOpenToAll(String name, Path executable) {
     try {
       for (Path path = executable.toRealPath(); path != null; path = path.getParent()) {

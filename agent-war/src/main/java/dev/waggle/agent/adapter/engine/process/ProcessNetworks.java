@@ -15,10 +15,10 @@ import java.util.List;
 
 /** How a task that runs as a process is linked to the bridges of its overlay networks. */
 final class ProcessNetworks {
-  /** Begins the name of the host's end of each link. */
+  /** The name prefix of the host's end of each veth pair. */
   static final String LINKS = "wp-";
 
-  /** Of the 15 characters of a device's name, two are left for the link's number. */
+  /** Characters of the task id in a device name. Of 15, two remain for the link's number. */
   private static final int OF_ID = 10;
 
   private ProcessNetworks() {}
@@ -41,12 +41,12 @@ final class ProcessNetworks {
     return LINKS + task.value().substring(task.value().length() - OF_ID);
   }
 
-  /** Those of its attachments for which the managers gave it an address. */
+  /** Returns the task's overlay attachments: those with an address from the managers. */
   static List<NetworkAttachment> overlays(AssignedTask task) {
     return task.task().attachmentsOrEmpty().stream().filter(a -> !a.addresses().isEmpty()).toList();
   }
 
-  /** What {@code attach.sh} is told of the networks of a task that has some. */
+  /** Returns the arguments of {@code attach.sh}. The task must have an overlay network. */
   static List<String> arguments(AssignedTask task) {
     List<NetworkAttachment> overlays = overlays(task);
     List<String> words =

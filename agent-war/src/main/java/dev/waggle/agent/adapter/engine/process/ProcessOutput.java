@@ -33,10 +33,10 @@ final class ProcessOutput implements TaskOutput {
   private final BooleanSupplier hasEnded;
   private final List<OutputFile> files = new ArrayList<>();
 
-  /** Of each stream that is in the middle of a line, whether that line is wanted. */
+  /** For each stream that is in the middle of a line: whether that line is selected. */
   private final Map<OutputFile, Boolean> begun = new HashMap<>();
 
-  /** How much may still be read without following: a task may write faster than anybody reads. */
+  /** Bytes left to read unless following. A task may write faster than the client reads. */
   private final Map<OutputFile, Long> left = new HashMap<>();
 
   private final Map<Path, Long> lengths = new HashMap<>();
@@ -62,7 +62,7 @@ final class ProcessOutput implements TaskOutput {
     rewind();
   }
 
-  /** Tells the older files from those that take their place. */
+  /** Returns the times and sizes of the rotated files, to detect another rotation. */
   private List<Long> olderFiles() {
     return Stream.of(false, true)
         .map(stderr -> OutputFile.older(directory.outputFile(stderr)).toFile())
@@ -135,7 +135,7 @@ final class ProcessOutput implements TaskOutput {
       toSkip = Math.max(0, toSkip);
       close();
       rewind();
-      earliest(new HashSet<>()); // opens the files, which keeps their lines
+      earliest(new HashSet<>()); // opens the files, so that a rotation cannot drop their lines
       if (!counted.equals(olderFiles()) && ++recounts <= MOST_RECOUNTS) {
         close();
         begin();
@@ -148,7 +148,7 @@ final class ProcessOutput implements TaskOutput {
     toSkip = 0;
     if (System.nanoTime() - checkedNanos > POLL.toNanos()) {
       checkedNanos = System.nanoTime();
-      ended = hasEnded.getAsBoolean(); // its last words are read once more
+      ended = hasEnded.getAsBoolean(); // one more read gets the final output
     }
     return Flow.IDLE;
   }

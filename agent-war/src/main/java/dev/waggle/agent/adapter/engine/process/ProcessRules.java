@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Which tasks can run as a process, and what they run. What cannot be held is refused by name. */
+/** Decides which tasks can run as a process. The error names each unsupported setting. */
 final class ProcessRules {
   static final String HOST = "host";
 
   private ProcessRules() {}
 
-  /** Command, then arguments: the image has no part in it. */
+  /** Returns the spec's command and arguments. The image's entrypoint is not used. */
   static List<String> command(AssignedTask task) {
     ContainerSpec container = container(task);
     return Stream.concat(
@@ -66,7 +66,7 @@ final class ProcessRules {
     return port.publishModeOrDefault() == PublishMode.HOST;
   }
 
-  /** Nothing forwards a port of the host: it only says that the process listens there itself. */
+  /** A host-mode port is not forwarded. It only declares that the process listens there. */
   private static void requirePort(PortConfig port, boolean inNamespace) {
     long target = port.targetPortOrZero();
     if (inNamespace && isOfHost(port)) {
@@ -83,7 +83,7 @@ final class ProcessRules {
     }
   }
 
-  /** That is where a process without networks runs anyway. */
+  /** The host network needs no support: a process without networks runs there anyway. */
   private static boolean isOnlyOnHost(AssignedTask task) {
     return task.task().attachmentsOrEmpty().stream()
         .map(one -> one.network().name())

@@ -30,10 +30,9 @@ final class ProcessWatch implements Engine.Watch {
   }
 
   /**
-   * Begins to watch.
+   * Starts polling.
    *
-   * @param running tasks that run, each with the question whether it has ended; entries are taken
-   *     out here once told
+   * @param running a has-exited check for each running task; entries are removed once reported
    */
   static ProcessWatch start(Map<TaskId, BooleanSupplier> running, Consumer<TaskId> changed) {
     ProcessWatch watch = new ProcessWatch(running, changed);
@@ -66,7 +65,7 @@ final class ProcessWatch implements Engine.Watch {
     }
   }
 
-  /** One that cannot be checked now is checked again, and costs the others nothing. */
+  /** A failed check is retried at the next poll, and does not affect other tasks. */
   private static boolean hasEnded(BooleanSupplier question) {
     try {
       return question.getAsBoolean();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Sends signals; Java itself knows only two of them. */
+/** Sends signals with {@code kill}, because Java can send only SIGTERM and SIGKILL. */
 final class Signals {
   private Signals() {}
 
@@ -45,9 +45,9 @@ final class Signals {
   }
 
   /**
-   * All processes of a task: of its session, or carrying its mark.
+   * Returns the processes in the task's session or with {@code mark} in their environment.
    *
-   * @param leader of the session; empty once it has ended, when its number may be another's
+   * @param leader the session leader; empty after its exit, because its pid may be reused
    */
   static List<Long> processesOf(Optional<ProcStat> leader, String mark) {
     List<Long> pids = new ArrayList<>();
@@ -68,7 +68,7 @@ final class Signals {
               StandardCharsets.ISO_8859_1);
       return ("\0" + environment).contains("\0" + mark + "\0");
     } catch (IOException e) {
-      return false; // it has ended, or is not ours to look at
+      return false; // the process has exited, or access is denied
     }
   }
 }

@@ -29,8 +29,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of one task that runs as a process: what it is, who supervises it, how it ended.
- * The supervisor writes {@code started/} and {@code exit}, this class the rest.
+ * The directory of one task that runs as a process: its settings, pids and exit code. The
+ * supervisor writes {@code started/} and {@code exit}, this class the rest.
  */
 final class TaskDirectory {
   private static final String NODE = "node";
@@ -41,7 +41,7 @@ final class TaskDirectory {
   private static final Pattern PORT = Pattern.compile("([0-9]{1,5})/(tcp|udp|sctp)");
   private static final String EXIT = "exit";
 
-  /** More than a supervisor needs from its first act to its second. */
+  /** The time that a supervisor has between creating {@code started/} and recording its pid. */
   private static final Duration BEGIN_LIMIT = Duration.ofSeconds(10);
 
   private final Path path;
@@ -72,12 +72,12 @@ final class TaskDirectory {
     return path.resolve(EXIT);
   }
 
-  /** The node whose task it is; empty if it was never made wholly. */
+  /** Returns the node that owns the task; empty if the directory is incomplete. */
   Optional<NodeId> node() {
     return readTwice(NODE).filter(Ids::isWellFormed).map(NodeId::new);
   }
 
-  /** Makes it; the node's name comes last and makes it valid. */
+  /** Creates the directory. The node id is written last and marks it as complete. */
   void make(NodeId node, String stopSignal, String environment) {
     try {
       Files.createDirectories(path);
@@ -94,7 +94,7 @@ final class TaskDirectory {
     return readTwice(SIGNAL).orElse("TERM");
   }
 
-  /** Notes the machine's life in which it is started: pids mean nothing in another one. */
+  /** Records the boot id, because the stored pids are meaningless after a reboot. */
   void noteBoot(String bootId) {
     try {
       writeTwice(BOOT, bootId);
@@ -140,7 +140,7 @@ final class TaskDirectory {
     return Files.exists(path.resolve("started").resolve("resolv.conf"));
   }
 
-  /** Why a task that has ended never got its networks. */
+  /** Returns the error of {@code attach.sh}, if the task could not join its networks. */
   Optional<String> networkError() {
     return read(path.resolve("started").resolve("error"))
         .map(said -> "joining its networks: " + said.lines().findFirst().orElse("interrupted"));
@@ -154,7 +154,7 @@ final class TaskDirectory {
     return Files.isDirectory(path.resolve("started"));
   }
 
-  /** Whether its supervisor may not have had the time to write itself down. */
+  /** Whether the supervisor started so recently that it may not have recorded its pid yet. */
   boolean isJustStarted() {
     try {
       Instant started = Files.getLastModifiedTime(path.resolve("started")).toInstant();
@@ -164,12 +164,12 @@ final class TaskDirectory {
     }
   }
 
-  /** Its supervisor, once that has written itself down. */
+  /** Returns the supervisor process, once it has recorded its pid. */
   Optional<ProcStat> supervisor() {
     return read(path.resolve("started").resolve("supervisor")).flatMap(ProcStat::parse);
   }
 
-  /** For a task without exit code whose supervisor has gone. */
+  /** Returns the error of a task whose supervisor is gone and left no exit code. */
   String whyLost() {
     return Files.exists(path.resolve("started").resolve("supervisor"))
         ? "its supervisor was killed"
@@ -181,7 +181,6 @@ final class TaskDirectory {
     return read(path.resolve("started").resolve("task")).flatMap(ProcStat::parse);
   }
 
-  /** How it ended, as its supervisor wrote down. */
   Optional<Integer> exitCode() {
     return read(exitFile()).flatMap(TaskDirectory::number);
   }
@@ -191,7 +190,7 @@ final class TaskDirectory {
       return;
     }
     try {
-      Files.deleteIfExists(path.resolve(NODE)); // first: half a directory is nobody's task
+      Files.deleteIfExists(path.resolve(NODE)); // first, so a half-deleted directory is no task
       Files.walkFileTree(path, new Deleting());
     } catch (IOException e) {
       throw EngineFailure.temporary("deleting " + path + ": " + e.getMessage(), e);
@@ -199,14 +198,14 @@ final class TaskDirectory {
   }
 
   /**
-   * Two equal lines, each with its checksum: by a changed byte a task that runs would be nobody's,
-   * or of another life of the machine.
+   * Writes the value twice, each time with a checksum. One corrupt byte would otherwise make a
+   * running task seem to belong to another node or an earlier boot.
    */
   private void writeTwice(String name, String word) throws IOException {
     write(name, summed(word).repeat(2));
   }
 
-  /** The word that stands before its checksum somewhere; older versions wrote the word alone. */
+  /** Returns a copy of the value whose checksum matches. Older versions wrote no checksum. */
   private Optional<String> readTwice(String name) {
     String text = read(path.resolve(name)).orElse("");
     return Stream.of(text.split("\\s"))

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All processes of one task, found from its own ones, so that the cost does not grow with what else
- * the machine runs. A process that has lost its parent is now a child of one of the task's
- * ancestors, as a rule of the machine's first process; the task's mark or session tells it.
+ * Finds all processes of one task by walking the process tree instead of scanning the machine. An
+ * orphan is adopted by one of the task's ancestors, usually PID 1. It is recognized there by the
+ * task's session or marker variable.
  */
 final class TaskFamily {
   private static final long FIRST_PROCESS = 1;
@@ -27,12 +27,11 @@ final class TaskFamily {
   }
 
   /**
-   * To be asked for while something of the task runs.
+   * Records the task's ancestors. Call it while a process of the task still runs.
    *
    * @param member a process of the task, or its supervisor
    * @param mark a variable, with its value, that processes of this task alone have
-   * @param agent the pid of this JVM, below which all supervisors are: it adopts nobody, unless it
-   *     is the machine's first process
+   * @param agent this JVM's pid. It is skipped, since it adopts no orphans unless it is PID 1.
    */
   static TaskFamily of(Proc proc, ProcStat member, String mark, long agent) {
     List<Long> ancestors = new ArrayList<>();
@@ -45,16 +44,15 @@ final class TaskFamily {
       next = proc.stat(next.get().parent());
     }
     if (!ancestors.contains(FIRST_PROCESS)) {
-      ancestors.add(FIRST_PROCESS); // it adopts also where somebody outside started the agent
+      ancestors.add(FIRST_PROCESS); // it adopts orphans even if it is not an ancestor of the agent
     }
     return new TaskFamily(proc, mark, ancestors);
   }
 
   /**
-   * Those that run now.
+   * Returns the pids of the task's running processes.
    *
-   * @param leader the task's first process; empty once it has ended, when its number may be
-   *     another's
+   * @param leader the task's first process; empty after its exit, because its pid may be reused
    */
   Set<Long> running(Optional<ProcStat> leader) {
     Set<Long> found = new LinkedHashSet<>();

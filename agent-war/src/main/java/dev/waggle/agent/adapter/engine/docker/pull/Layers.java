@@ -16,7 +16,7 @@ final class Layers {
   private final Map<String, Layer> layers = new HashMap<>();
 
   /**
-   * @param current the bytes or seconds of its present step
+   * @param current the bytes or seconds of the layer's current step
    */
   private record Layer(String status, long current, long downloaded) {
     boolean isDone() {

@@ -45,7 +45,7 @@ final class Pull {
     return layers;
   }
 
-  /** The engine's error, or none. Completes exceptionally if the connection fails. */
+  /** Completes with the engine's error, empty on success, or exceptionally if the call fails. */
   CompletableFuture<Optional<String>> error() {
     return error;
   }

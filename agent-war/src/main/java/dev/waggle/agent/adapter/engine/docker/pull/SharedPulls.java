@@ -23,13 +23,13 @@ import java.util.function.LongSupplier;
  * threads.
  */
 public final class SharedPulls implements AutoCloseable {
-  /** For the first report, and for a pull to outlive its last task: a successor may want it. */
+  /** The delay of the first report, and how long a pull without tasks waits for a new task. */
   public static final Duration MOMENT = Duration.ofSeconds(5);
 
   /** Each report costs the managers a log entry. */
   private static final int MOMENTS_BETWEEN_REPORTS = 6;
 
-  /** Doubles with each stall: a slow disk is silent, too, and must get its time in the end. */
+  /** Doubles with each stall, so that a pull that is only silent on a slow disk can finish. */
   private static final int MOMENTS_TO_STALL = 12;
 
   private static final String STALLED =
@@ -42,7 +42,7 @@ public final class SharedPulls implements AutoCloseable {
   private final Map<WantedImage, Demand> demands = new HashMap<>();
 
   /**
-   * @param http without a limit on the time between two answers
+   * @param http a client without a read timeout
    * @param moment {@link #MOMENT}; all other times are multiples of it
    */
   public SharedPulls(DockerHttpClient http, Duration moment) {
@@ -50,7 +50,7 @@ public final class SharedPulls implements AutoCloseable {
   }
 
   /**
-   * @param nanos the clock that measures silence
+   * @param nanos the clock that measures the time without progress
    */
   SharedPulls(DockerHttpClient http, Duration moment, LongSupplier nanos) {
     this.nanos = nanos;
@@ -62,8 +62,8 @@ public final class SharedPulls implements AutoCloseable {
    * Waits for the image, and returns why it could not be pulled. Throws what the HTTP client throws
    * if the engine fails.
    *
-   * @param isHere whether the node has an image of that name. A silent registry then counts as
-   *     away, unless it has named a new layer
+   * @param isHere whether the node has an image of that name. If so, a stall ends the wait, unless
+   *     the registry has announced a new layer.
    */
   public Optional<String> await(
       WantedImage wanted, BooleanSupplier isHere, Consumer<Progress> progress)
@@ -93,7 +93,7 @@ public final class SharedPulls implements AutoCloseable {
     boolean silent = pull != null && pull.silence().compareTo(moment) > 0;
     if (--demand.tasks > 0) {
       if (pull != null && silent && demand.stalls > 0) {
-        pull.cancel(); // so that update --force need not wait for a long limit
+        pull.cancel(); // so that update --force need not wait for the doubled stall timeout
       }
       return;
     }
@@ -122,7 +122,7 @@ public final class SharedPulls implements AutoCloseable {
             pull == null || pull.error().isDone() ? new Pull(http, wanted, nanos).start() : pull);
   }
 
-  /** The engine keeps the stalled download of a layer for as long as any pull waits for it. */
+  /** Also cancels silent pulls that share a layer: they would keep its stalled download alive. */
   private synchronized void cancelStalled(Pull stalled, Demand demand) {
     if (stalled.error().isDone()) {
       return; // another task was first
@@ -137,7 +137,7 @@ public final class SharedPulls implements AutoCloseable {
         .forEach(Pull::cancel);
   }
 
-  /** What the tasks that wait for one image share, over all attempts. */
+  /** The state shared by all tasks that wait for one image. It outlasts restarts of the pull. */
   private static final class Demand {
     private int tasks;
     private volatile int stalls;
@@ -145,11 +145,10 @@ public final class SharedPulls implements AutoCloseable {
     /** Whether an attempt has shown that the node's image of that name is not the newest. */
     private volatile boolean outdated;
 
-    /** The summary at the last stall. The trouble lasts until an attempt shows another. */
+    /** The progress summary at the last stall. The stall is reported until the summary changes. */
     private volatile Optional<String> stalledAt = Optional.empty();
   }
 
-  /** One task's wait. */
   private final class Waiter {
     private final WantedImage wanted;
     private final Demand demand;

@@ -15,7 +15,7 @@ import java.util.Optional;
 public record WantedImage(String name, Optional<String> credentials) {
   private static final Logger LOG = System.getLogger(WantedImage.class.getName());
 
-  /** The same bytes, in the one form of Base64 that every engine reads. */
+  /** Returns the credentials as padded URL-safe Base64, the only form that all engines read. */
   Optional<String> header() {
     try {
       return credentials
@@ -28,7 +28,7 @@ public record WantedImage(String name, Optional<String> credentials) {
     }
   }
 
-  /** Without the credentials. */
+  /** Omits the credentials. */
   @Override
   public String toString() {
     return name;

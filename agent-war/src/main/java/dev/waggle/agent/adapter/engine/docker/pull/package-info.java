@@ -1,3 +1,3 @@
-/** Pull requests to the engine: shared by the tasks that wait, with progress and a stall limit. */
+/** Image pulls, shared between waiting tasks, with progress reports and a stall timeout. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.agent.adapter.engine.docker.pull;

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Name and labels by which people and we find the container of a task. */
+/** The name and labels that identify a task's container. */
 public final class ContainerName {
   public static final String TASK_LABEL = "com.docker.swarm.task.id";
   public static final String NODE_LABEL = "com.docker.swarm.node.id";
@@ -52,11 +52,7 @@ public final class ContainerName {
     return Collections.unmodifiableSortedMap(labels);
   }
 
-  /**
-   * The task that the labels of a container tell of; empty if they tell of none.
-   *
-   * @param listed as the engine lists it
-   */
+  /** Returns the task that a listed container's labels name, if any. */
   public static Optional<TaskRef> taskOf(JsonNode listed) {
     String node = listed.path("Labels").path(NODE_LABEL).asText("");
     String task = listed.path("Labels").path(TASK_LABEL).asText("");
@@ -65,7 +61,7 @@ public final class ContainerName {
         : Optional.empty();
   }
 
-  /** What {@code docker commit} has copied from a task's container; empty in all other images. */
+  /** Returns the task id that {@code docker commit} copied into an image, or an empty string. */
   public static String taskLabelOfImage(JsonNode image) {
     return image.path("Config").path("Labels").path(TASK_LABEL).asText("");
   }

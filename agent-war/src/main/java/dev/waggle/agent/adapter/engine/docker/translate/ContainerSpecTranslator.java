@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** From a task to what the engine is asked to make. */
+/** Translates a task into the engine's container create request. */
 public final class ContainerSpecTranslator {
   public static final Set<String> PREDEFINED_NETWORKS = Set.of("host", "none", "bridge");
   private static final int HIGHEST_PORT = 65_535;
@@ -66,7 +66,7 @@ public final class ContainerSpecTranslator {
     }
   }
 
-  /** Throws a fatal failure unless every host has the task's networks by itself. */
+  /** Throws a fatal failure if the task uses a network other than host, none and bridge. */
   public void acceptPredefinedNetworks() {
     for (String network : networks()) {
       if (!PREDEFINED_NETWORKS.contains(network)) {
@@ -101,14 +101,14 @@ public final class ContainerSpecTranslator {
     container.openStdin().ifPresent(request::withStdinOpen);
     container.stopSignal().filter(s -> !s.isEmpty()).ifPresent(request::withStopSignal);
     container.healthcheck().ifPresent(check -> request.withHealthcheck(healthCheck(check)));
-    // An engine that shuts down stops its containers itself, and knows only this.
+    // An engine that shuts down stops its containers itself, with this timeout.
     StopRule.of(assigned).seconds().ifPresent(request::withStopTimeout);
     List<PortBinding> ports = hostPorts().stream().map(ContainerSpecTranslator::binding).toList();
     request.withExposedPorts(ports.stream().map(PortBinding::getExposedPort).distinct().toList());
     request.withHostConfig(hostConfig(ports, files, selinux));
   }
 
-  /** What the task was given of the node's generic resources comes after what the spec says. */
+  /** Appends the variables for the task's generic resources to those of the spec. */
   private void fillEnvironment(CreateContainerCmd request) {
     List<String> variables = new ArrayList<>(container.env().orElse(List.of()));
     variables.addAll(
@@ -164,7 +164,7 @@ public final class ContainerSpecTranslator {
     return host;
   }
 
-  /** What is not said is said to the engine as the default, since it keeps it word for word. */
+  /** Sends "default" for an unset isolation, because the engine stores the value verbatim. */
   private Isolation isolation() {
     String wanted = container.isolation().orElse("");
     return Stream.of(Isolation.values())
@@ -217,7 +217,7 @@ public final class ContainerSpecTranslator {
         .toList();
   }
 
-  /** By name: the manager knows networks of the swarm by their ids. */
+  /** Returns the network names. Attachments come first, because the spec holds network ids. */
   public List<String> networks() {
     List<NetworkAttachment> attachments = assigned.task().attachmentsOrEmpty();
     if (!attachments.isEmpty()) {

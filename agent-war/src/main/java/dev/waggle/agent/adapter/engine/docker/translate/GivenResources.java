@@ -9,13 +9,13 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The generic resources that a task was given, as its container is told of them. */
+/** Translates a task's assigned generic resources into environment variables. */
 final class GivenResources {
   private static final String PREFIX = "DOCKER_RESOURCE_";
 
   private GivenResources() {}
 
-  /** One variable for each kind, in the order of the kinds: a number, or names behind commas. */
+  /** Returns one variable per kind, sorted. Its value is a count or comma-separated names. */
   static List<String> variables(List<GenericResource> given) {
     SortedMap<String, List<String>> values = new TreeMap<>();
     for (GenericResource resource : given) {

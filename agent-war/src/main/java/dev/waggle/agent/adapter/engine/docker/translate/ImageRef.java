@@ -8,14 +8,14 @@ package dev.waggle.agent.adapter.engine.docker.translate;
 public record ImageRef(String name) {
   private static final String DIGEST_MARK = "@";
 
-  /** As the engine shows it: with {@code :latest} where neither tag nor digest was given. */
+  /** Appends {@code :latest} if there is no tag or digest, as the engine does. */
   static ImageRef of(String image) {
     ImageRef given = new ImageRef(image);
     boolean whole = given.isBareId() || given.hasDigest() || given.hasTag();
     return whole ? given : new ImageRef(image + ":latest");
   }
 
-  /** Whether it is the identity of an image that only the engine itself can have. */
+  /** Whether the name is a local image id, which cannot be pulled. */
   public boolean isBareId() {
     return name.matches("(sha256:)?[0-9a-f]{64}");
   }

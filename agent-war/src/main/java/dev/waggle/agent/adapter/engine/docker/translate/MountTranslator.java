@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Mounts of a spec, checked and put into docker-java's words. */
+/** Validates a spec's mounts and translates them to docker-java's types. */
 public final class MountTranslator {
   private MountTranslator() {}
 
-  /** Throws a fatal failure, in the reference's words, for a mount that can never be. */
+  /** Throws a fatal failure with Docker's message if the mount is invalid. */
   static void accept(Mount mount) {
     String target = mount.target().orElse("");
     String source = mount.source().orElse("");
@@ -73,8 +73,8 @@ public final class MountTranslator {
   }
 
   /**
-   * The same for a secret or config. From 25 on an engine makes a bind recursively read-only, which
-   * keeps the {@code noexec} of the host's {@code /run}. The older way clears it.
+   * Like {@link #file}, for a secret or config. From engine 25 on, binds are recursively read-only
+   * and keep {@code noexec} from the host's {@code /run}. A non-recursive one clears it.
    */
   static com.github.dockerjava.api.model.Mount payload(Path source, String target) {
     var mount = file(source, target);
@@ -83,8 +83,8 @@ public final class MountTranslator {
   }
 
   /**
-   * The same as a bind that the engine gives the container's own SELinux label at each start. Only
-   * the old form with colons can ask for that.
+   * Returns a read-only bind that gets the container's SELinux label at each start. Only the {@code
+   * source:target:options} syntax can request that.
    */
   static String labelledFile(Path source, String target) {
     if (target.contains(":")) {
@@ -94,7 +94,7 @@ public final class MountTranslator {
     return source + ":" + target + ":ro,Z";
   }
 
-  /** Values for which docker-java has no type, or not the whole of it. */
+  /** Sets a JSON field that docker-java's classes lack or support only in part. */
   static void raw(
       com.github.dockerjava.api.model.DockerObject object, String name, Optional<?> value) {
     value.ifPresent(v -> DockerObjectAccessor.overrideRawValue(object, name, v));

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** {@link RunOptions} as the docker command sends them. */
+/** Translates {@link RunOptions} into the request fields that the docker CLI would send. */
 final class RunTranslator {
   private static final Map<String, String> MODES =
       Map.of(

@@ -12,13 +12,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 
-/** Capabilities and security options of a spec, in the engine's words. */
+/** Translates a spec's capabilities and security options for the engine. */
 final class SecurityTranslator {
   private SecurityTranslator() {}
 
   static void fill(HostConfig host, ContainerSpec container) {
-    // As plain words: docker-java's own list of capabilities knows neither ALL with a prefix nor
-    // what kernels have learnt since.
+    // Sent as strings: docker-java's enum lacks CAP_ALL and the newer capabilities.
     MountTranslator.raw(host, "CapAdd", container.capabilityAdd());
     MountTranslator.raw(host, "CapDrop", container.capabilityDrop());
     List<String> options =
@@ -64,7 +63,7 @@ final class SecurityTranslator {
     return labels;
   }
 
-  /** Clients written in Go send all words of a structure, also the empty ones. */
+  /** Treats an empty string as unset: Go clients send all fields of a struct. */
   private static Optional<String> said(Optional<String> word) {
     return word.filter(text -> !text.isEmpty());
   }

@@ -1,4 +1,4 @@
-/** A task's spec, name and image as the engine takes them. */
+/** Translates a task's spec, name and image into engine requests. */
 @NullMarked
 package dev.waggle.agent.adapter.engine.docker.translate;
 
