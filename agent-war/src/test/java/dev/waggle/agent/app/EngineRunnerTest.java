@@ -186,6 +186,35 @@ class EngineRunnerTest {
   }
 
   @Test
+  void failed_starts_open_the_breaker_for_creates_too() {
+    engine.beforeStart =
+        () -> {
+          throw EngineFailure.temporary("no answer");
+        };
+    for (int number = 1; number <= Breaker.FAILURES; number++) {
+      startAndAwait(number);
+    }
+    outcomes.clear();
+    runner.begin(preparing(9), new TaskAction.Prepare(), outcomes::add);
+    assertThat(outcome()).isEqualTo(StepOutcome.temporary("no answer"));
+    assertThat(engine.creating).doesNotContain(id(9));
+  }
+
+  @Test
+  void cancelled_creates_do_not_open_the_breaker() {
+    engine.creates = new CountDownLatch(1);
+    for (int number = 1; number <= Breaker.FAILURES + 1; number++) {
+      LocalTask task = preparing(number);
+      runner.begin(task, new TaskAction.Prepare(), outcomes::add);
+      await().atMost(BUDGET).until(() -> engine.creating.contains(task.id()));
+      runner.cancel(task.id());
+      assertThat(outcome()).isEqualTo(StepOutcome.temporary("interrupted"));
+      outcomes.clear();
+    }
+    assertThat(runner.trouble()).isEmpty();
+  }
+
+  @Test
   void starts_that_take_long_say_nothing_against_the_engine() {
     engine.beforeStart =
         () -> {

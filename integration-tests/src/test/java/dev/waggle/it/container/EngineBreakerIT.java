@@ -152,6 +152,30 @@ class EngineBreakerIT {
     eventually("its containers are gone").until(() -> engine.containers().size() == REPLICAS);
   }
 
+  @Test
+  void no_other_call_reaches_the_engine_during_a_trial_call() throws IOException {
+    engine.become(Mood.FAILING);
+    create("waiting");
+    awaitTrouble("the engine fails again and again");
+    int opened = engine.creations().size();
+    eventually("a trial call fails").until(() -> engine.creations().size() > opened);
+    engine.become(Mood.STALLING);
+    eventually("a trial call stalls").until(() -> engine.stalled() > 0);
+    eventually("it stays the only one")
+        .failFast(() -> assertThat(engine.stalled()).as("trial calls").isOne())
+        .during(Duration.ofNanos(2 * REST_NANOS))
+        .until(() -> status().path("State").asText().equals("unknown"));
+
+    engine.stop();
+    engine.become(Mood.WELL);
+    engine.open();
+    awaitRunning("waiting");
+    awaitReady();
+    assertNothingTwice();
+    assertThat(node.api().send("DELETE", "/services/waiting", "").status()).isEqualTo(200);
+    eventually("its containers are gone").until(() -> engine.containers().size() == REPLICAS);
+  }
+
   private static void assertNothingTwice() {
     assertThat(engine.starts()).doesNotHaveDuplicates();
     assertThat(engine.containers().values())

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -39,6 +40,8 @@ final class FakeEngine implements AutoCloseable {
     WELL,
     /** Creates no container, breaking such a request off, and answers all else. */
     FAILING,
+    /** Never answers a request to create a container, and answers all else. */
+    STALLING,
     /** Answers that it has failed. */
     BROKEN,
     /** Takes requests and does not answer. */
@@ -76,6 +79,7 @@ final class FakeEngine implements AutoCloseable {
   private final Map<String, Made> containers = new ConcurrentSkipListMap<>();
   private final List<Long> creations = new CopyOnWriteArrayList<>();
   private final List<String> starts = new CopyOnWriteArrayList<>();
+  private final AtomicInteger stalled = new AtomicInteger();
   private Optional<Channel> listener = Optional.empty();
   private volatile Mood mood = Mood.WELL;
   private int made;
@@ -140,6 +144,11 @@ final class FakeEngine implements AutoCloseable {
     return List.copyOf(creations);
   }
 
+  /** How many requests {@link Mood#STALLING} has left unanswered. */
+  int stalled() {
+    return stalled.get();
+  }
+
   /** The containers that were started, each time. */
   List<String> starts() {
     return List.copyOf(starts);
@@ -157,8 +166,14 @@ final class FakeEngine implements AutoCloseable {
       case HANGING -> Reply.NONE;
       case BROKEN -> Reply.error(500, "the store is damaged");
       case FAILING -> creates ? Reply.END : done(what, query, body);
+      case STALLING -> creates ? stall() : done(what, query, body);
       case WELL -> done(what, query, body);
     };
+  }
+
+  private Reply stall() {
+    stalled.incrementAndGet();
+    return Reply.NONE;
   }
 
   private Reply done(String what, Map<String, List<String>> query, String body)
