@@ -61,7 +61,7 @@ class ReleasedSchemaTest {
           "protocol.exec.ExecFrame$Ready",
           "protocol.exec.ExecFrame$Refusal",
           "protocol.exec.ExecFrame$Head",
-          "up.UpPlan");
+          "cli.UpPlan");
 
   /** The present class of what a released version stored or sent under another name. */
   private static final Map<String, String> RENAMED =
@@ -74,6 +74,8 @@ class ReleasedSchemaTest {
           "protocol.ManagerLife",
           "manager.adapter.node.PendingJoin",
           "manager.core.membership.lifecycle.PendingJoin",
+          "up.UpPlan",
+          "cli.UpPlan",
           "protocol.MovedDoors",
           "protocol.AddressChange");
 
