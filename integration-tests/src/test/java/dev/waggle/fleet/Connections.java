@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
  * One agent's connections to the managers. As in the agent's HTTP client, a request takes an idle
  * one or dials, and closes it if no answer comes in time. Confined to the event loop.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // each failure closes the channel, which is heard
+@SuppressWarnings("FutureReturnValueIgnored") // the close listener sees every failure
 final class Connections {
-  /** In place of a status: the connection failed, or the time is over. */
+  /** The pseudo status of a failed connection or a timeout. */
   static final int NO_ANSWER = 0;
 
   private final EventLoop loop;
@@ -61,7 +61,7 @@ final class Connections {
     this.from = new InetSocketAddress(address, 0);
   }
 
-  /** Without a body it is a GET. */
+  /** Builds a POST, or a GET if there is no body. */
   static FullHttpRequest request(LeaderRoute route, String target, Optional<byte[]> body) {
     FullHttpRequest request =
         new DefaultFullHttpRequest(
@@ -83,9 +83,10 @@ final class Connections {
   }
 
   /**
-   * @param limit zero for none
-   * @param done told once, with the status
-   * @return what gives the request up
+   * Sends a request and returns an action that cancels it.
+   *
+   * @param limit the timeout; zero for none
+   * @param done called once, with the status
    */
   Runnable send(FullHttpRequest request, Duration limit, Consumer<ByteBuf> body, IntConsumer done) {
     String manager = request.headers().get("Host");
@@ -110,10 +111,9 @@ final class Connections {
   }
 
   /**
-   * A connection that only sends once it is upgraded.
+   * Opens an upgraded, send-only connection and returns an action that closes it.
    *
-   * @param upgraded gets what writes to it
-   * @return what closes it
+   * @param upgraded receives the connection's writer
    */
   Runnable upgrade(
       LeaderRoute route, String target, Consumer<Consumer<byte[]>> upgraded, Runnable closed) {

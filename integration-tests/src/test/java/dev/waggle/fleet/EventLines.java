@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /** The events of one assignment stream, from the chunks of its body. */
 final class EventLines {
-  /** Texts that begin alike for so many bytes are likely to be the same. */
+  /** Events with a common prefix of this many bytes are probably identical. */
   private static final int BEGINNING = 400;
 
   private final Shared shared;
@@ -15,7 +15,7 @@ final class EventLines {
   private EventText text = new EventText();
   private int at;
 
-  /** The newest texts of tables, by their beginnings. */
+  /** Caches the latest network table events by their prefix. */
   static final class Shared {
     private static final int MOST = 64;
 

@@ -26,7 +26,7 @@ final class EventText {
   private boolean whole;
   private @Nullable ManagerMessage message;
 
-  /** The text that has this piece at this place: this one, or a copy that goes on differently. */
+  /** Writes the piece at this offset. Returns this text, or a copy if the piece differs. */
   EventText with(int at, byte[] piece, int from, int to) {
     int known = Math.min(to - from, length - at);
     int more = to - from - known;
@@ -41,14 +41,14 @@ final class EventText {
     return this;
   }
 
-  /** The text that ends here. */
+  /** Returns the complete text that ends at this offset. */
   EventText endingAt(int end) {
     EventText ended = end == length ? this : new EventText().with(0, bytes, 0, end);
     ended.whole = true;
     return ended;
   }
 
-  /** The other lines are comments, or the body of an error. */
+  /** Returns false for a comment line or the body of an error. */
   boolean isEvent() {
     return length > DATA && bytes[0] == 'd';
   }
@@ -58,8 +58,8 @@ final class EventText {
   }
 
   /**
-   * The streams that carry the same text have the rows that it refers to: any of their tables will
-   * do.
+   * Parses the message once. The table of any stream with this text will do, because all of them
+   * have the rows that the text refers to.
    */
   ManagerMessage message(PlayedTable held) {
     if (message == null) {
@@ -79,7 +79,7 @@ final class EventText {
     return message;
   }
 
-  /** What this message of networks makes of a table. */
+  /** Returns the table after this {@code Networks} message is applied. */
   PlayedTable appliedTo(PlayedTable held) {
     return results.computeIfAbsent(held, table -> table.after((Networks) message(table)));
   }

@@ -21,14 +21,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The process of the played agents. It reads commands, one a line, answers each with a line of
- * JSON, and ends with its input.
+ * The process of the fake agents. It reads commands, one a line, answers each with a line of JSON,
+ * and ends with its input.
  *
  * <pre>
  * join MANAGER TOKEN ADDRESS…   a node for each address begins to join
- * die ADDRESS…                  these fall silent
+ * die ADDRESS…                  these nodes stop sending
  * fail TASK                     its container exits with 1
- * count                         nothing
+ * count                         only prints the counters
  * </pre>
  */
 @SuppressWarnings("FutureReturnValueIgnored")
@@ -43,11 +43,11 @@ public final class Fleet {
   private final List<String> failures = new ArrayList<>();
 
   /**
-   * The answer to each command; the rest is as in {@link Tally}.
+   * The answer to each command. {@link Tally} describes the other fields.
    *
-   * @param tables how many different ones the living agents hold
-   * @param leastServing members, in any of those
-   * @param running tasks on the living agents
+   * @param tables the number of distinct tables among the live agents
+   * @param leastServing the lowest number of serving members in any of those tables
+   * @param running the number of tasks that run on the live agents
    */
   record Count(
       int alive,

@@ -30,8 +30,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An agent without threads. The product's {@link SessionStepper} says when it dials and beats, and
- * its timeouts are the product's. Confined to the event loop.
+ * A fake agent without threads. The real {@link SessionStepper} decides when it connects and sends
+ * heartbeats, with the real timeouts. Confined to the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // timers that nobody cancels
 final class PlayedAgent {
@@ -106,13 +106,13 @@ final class PlayedAgent {
     step();
   }
 
-  /** It says nothing more, and closes nothing. */
+  /** Stops sending without closing the connections, like a crashed machine. */
   void die() {
     stepper.close();
     session = null;
   }
 
-  /** Whether it has a session that has brought it its tasks and its table. */
+  /** Returns whether the agent has a session and has received its tasks and its table. */
   boolean isInSession() {
     return session != null && session.sequence > 0 && session.hasTable && session.reportedAll;
   }
@@ -130,7 +130,7 @@ final class PlayedAgent {
     return table;
   }
 
-  /** A second has passed. Seconds in which the event loop was busy are nobody's silence. */
+  /** Counts a second towards the stream's timeout. Event loop stalls do not count. */
   void tick() {
     Session current = session;
     Duration limit = SessionStepper.SILENCE.plus(SessionStepper.leeway(swarmSize()));
@@ -237,7 +237,7 @@ final class PlayedAgent {
 
   private void applied(ManagerMessage.Networks networks) {
     List<MemberRow> members = networks.put().members();
-    // The leader says it in a message of its own.
+    // The leader sends drained members in a separate message.
     if (!members.isEmpty() && members.get(0).duty() == MemberRow.Duty.DRAINED) {
       members.forEach(row -> tasks.drained(row.id()));
     }
@@ -270,7 +270,7 @@ final class PlayedAgent {
     loop.execute(this::step);
   }
 
-  /** The first heartbeat waits for the stream. Unlike a real agent, it dials once a session. */
+  /** Opens the heartbeat stream, then beats. Unlike a real agent, tries once per session. */
   private void dialBeats(Session in) {
     in.dialsBeats = false;
     in.closeBeats =

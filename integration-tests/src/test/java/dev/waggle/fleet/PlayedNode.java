@@ -28,9 +28,9 @@ import java.util.UUID;
 import javax.net.ssl.SSLContext;
 
 /**
- * Who a played node is, and what it says of itself.
+ * The identity and description of a fake node.
  *
- * @param address its own, from which it dials and at which the kernel answers probes
+ * @param address the source address of its connections, where the kernel also answers probes
  */
 record PlayedNode(String address, JoinGrant grant, SSLContext tls, Hello hello) {
   private static final int ATTEMPTS = 10;
@@ -87,10 +87,7 @@ record PlayedNode(String address, JoinGrant grant, SSLContext tls, Hello hello) 
             description));
   }
 
-  /**
-   * @param sequence of the last assignments
-   * @param applied index of the last table
-   */
+  /** Builds a heartbeat with the last assignments' sequence and the last table's index. */
   Heartbeat heartbeat(long sequence, long applied) {
     NetworkReport report =
         new NetworkReport(

@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network table that never changes, and shares its buckets with the one that it came from. Two
- * are equal if their rows are.
+ * An immutable network table that shares unchanged buckets with its predecessor. Tables with equal
+ * rows are equal.
  */
 final class PlayedTable {
   static final PlayedTable EMPTY =
@@ -67,7 +67,7 @@ final class PlayedTable {
     return new Row(TableDigest.hash(row), false, row);
   }
 
-  /** Only its own node hears that a member is drained: with that word no table would be shared. */
+  /** Stores DRAINED as LEAVING. Only one node receives DRAINED, which would prevent sharing. */
   private static Row member(MemberRow row) {
     MemberRow common = row.duty() == Duty.DRAINED ? row.withDuty(Duty.LEAVING) : row;
     return new Row(TableDigest.hash(common), row.duty() == Duty.SERVING, common);

@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The tasks of a played node. One runs as soon as the node's table has its row, and stops as soon
+ * The tasks of a fake node. A task runs as soon as the node's table has its row, and stops as soon
  * as it is drained. The states between are not reported.
  */
 final class PlayedTasks {
@@ -37,7 +37,7 @@ final class PlayedTasks {
     this.tally = tally;
   }
 
-  /** All that the node is to have. */
+  /** Replaces all assignments of the node. */
   void complete(List<AssignedTask> tasks) {
     Set<TaskId> withdrawn = new HashSet<>(desired.keySet());
     tasks.forEach(task -> withdrawn.remove(task.id()));
@@ -69,7 +69,7 @@ final class PlayedTasks {
     underWay.removeIf(task -> step(task, desired.getOrDefault(task, TaskState.REMOVE), table));
   }
 
-  /** Whether the task is where it should be. */
+  /** Advances the task and returns whether it has reached its desired state. */
   private boolean step(TaskId task, TaskState wanted, PlayedTable table) {
     if (wanted.isAfter(TaskState.COMPLETE)) {
       if (runs(task) && table.has(task.value()) && !drained.contains(task.value())) {
@@ -97,7 +97,7 @@ final class PlayedTasks {
     return true;
   }
 
-  /** Its container exits with 1. */
+  /** Fails the task as if its container had exited with 1. */
   void fail(TaskId task) {
     if (runs(task)) {
       running--;

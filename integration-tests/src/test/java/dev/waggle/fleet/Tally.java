@@ -1,11 +1,11 @@
 package dev.waggle.fleet;
 
-/** What all played agents have done so far. Confined to the event loop. */
+/** Counters over all fake agents. Confined to the event loop. */
 final class Tally {
   /** Tasks that have reached their nodes. */
   long assigned;
 
-  /** Tasks of which the leader has acknowledged that they run. */
+  /** Tasks whose RUNNING status the leader has acknowledged. */
   long started;
 
   /** Running tasks that were stopped or withdrawn. */
@@ -14,6 +14,6 @@ final class Tally {
   long sessions;
   long heartbeats;
 
-  /** Of all assignment streams. */
+  /** Bytes received on all assignment streams. */
   long bytes;
 }

@@ -7,8 +7,8 @@ import org.junit.platform.engine.UniqueId;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
 /**
- * Leaves in the lanes only the suites that {@code -Dwaggle.suites=a,b} names, by default those that
- * guard a commit. Maven's own excludes do not reach into a lane.
+ * Filters the lanes (JUnit suites that run in parallel) by {@code -Dwaggle.suites=a,b}. The default
+ * is the commit check's suites. Maven's own excludes do not apply inside a JUnit suite.
  */
 public final class ChosenSuites implements PostDiscoveryFilter {
   private final List<SuiteRow> rows;

@@ -5,8 +5,8 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The swarms of real hosts, one after the other: two of them at once starve each other on two
- * cores. {@link OthersLane} runs beside it. {@link ChosenSuites} picks the ITs of each lane.
+ * Runs the multi-host ITs one after the other: two of them at once starve each other on two cores.
+ * {@link OthersLane} runs beside it. {@link ChosenSuites} picks the ITs of each lane.
  */
 @Suite(failIfNoTests = false)
 @SelectPackages({

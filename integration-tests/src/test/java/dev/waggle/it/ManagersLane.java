@@ -6,7 +6,7 @@ import org.junit.platform.suite.api.Suite;
 
 /**
  * The ITs of {@code manager-war}: Raft and membership in this JVM. They start no server and mostly
- * wait, so two cores carry them beside the other lanes.
+ * wait, so they fit on two cores in parallel with the other lanes.
  */
 @Suite(failIfNoTests = false)
 @SelectPackages(ManagersLane.MANAGER)

@@ -7,8 +7,8 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The ITs of all modules that {@link HostsLane} and {@link ManagersLane} leave, in one queue. The
- * Arquillian cluster is not among them: every build runs it.
+ * Runs in sequence all ITs that are in neither {@link HostsLane} nor {@link ManagersLane}. The
+ * Arquillian cluster is excluded, because every build runs it.
  */
 @Suite(failIfNoTests = false)
 @SelectPackages("dev.waggle")

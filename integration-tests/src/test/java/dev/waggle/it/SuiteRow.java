@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** A row of {@code .ci/suites}. Its patterns match the simple names of ITs. */
 record SuiteRow(String name, String when, String jdk, List<Pattern> patterns) {
-  /** Not by the working directory: Maven looks for tests in its own JVM, too. */
+  /** The repository root. Not from the working directory: discovery also runs in Maven's JVM. */
   static final Path ROOT =
       Path.of(
               URI.create(

@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What records look like when they are written: the fields, kinds or words of each type, by a name
- * that only this text uses. Names of Java classes are not written, except those of a union's kinds.
+ * Describes the serialized format of records: each type's fields, union variants ("kinds") or enum
+ * values ("words"). Class names only label the types; just those of variants are serialized.
  */
 final class Schema {
   /**
    * @param what {@code fields}, {@code kinds} or {@code words}
-   * @param parts by name, with their form: a word of this text, or the name of another type; {@code
-   *     list:} and {@code map:} stand before that of what is in them
+   * @param parts the type of each part by name: a scalar or the name of another type, with the
+   *     prefix {@code list:} or {@code map:} for a collection
    */
   record Type(String what, Map<String, String> parts) {}
 
@@ -34,19 +34,17 @@ final class Schema {
 
   private Schema() {}
 
-  /** Everything that is reached from these. */
+  /** Describes all types that are reachable from these roots. */
   static Map<String, Type> of(Collection<Class<?>> roots) {
     Schema schema = new Schema();
     roots.forEach(schema::define);
     return schema.types;
   }
 
-  /** The name of a class in this text. */
   private static String name(Class<?> type) {
     return type.getName().substring(PACKAGE.length());
   }
 
-  /** The class of that name. */
   static Class<?> type(String name) {
     try {
       return Class.forName(PACKAGE + name);
@@ -55,7 +53,7 @@ final class Schema {
     }
   }
 
-  /** A line for each type: its name, what it has, and the parts with their forms. */
+  /** Parses lines of the form {@code NAME fields|kinds|words PART=TYPE...}. */
   static Map<String, Type> parse(Stream<String> lines) {
     return lines
         .map(line -> line.split(" "))
@@ -123,7 +121,7 @@ final class Schema {
     if (type instanceof ParameterizedType p) {
       java.lang.reflect.Type[] args = p.getActualTypeArguments();
       String inner = form(args[args.length - 1]);
-      // What is absent is left out.
+      // An empty Optional is omitted, so it has no format of its own.
       return p.getRawType() == Optional.class
           ? inner
           : (p.getRawType() == List.class ? "list:" : "map:") + inner;

@@ -22,11 +22,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** The walkthrough that Waggle was made for, as one run. */
+/** Simulates the walkthrough of the article "Setting up your own Docker swarm". */
 final class Article {
   private static final String SERVICE = "helloworld";
 
-  /** Enough for six moves, or a sweep. */
+  /** Enough time for six rebalancing moves, or an image cleanup. */
   private static final long POLICIES = Duration.ofMinutes(6).toMillis();
 
   private final Simulation world;
@@ -108,7 +108,7 @@ final class Article {
     assertThat(operator.spread(SERVICE)).doesNotContainKey("swarm1");
 
     world.faults().heal();
-    // Until no lost message matters any more, and no crash counts against the node that saw it.
+    // Wait until lost messages and recent task failures no longer affect scheduling.
     world.pass(Budgets.SESSION + Budgets.FAILURES);
     operator.awaitSessions(swarm1, swarm2, swarm3);
     operator.scale(SERVICE, 1);

@@ -25,7 +25,7 @@ final class AutoscaleWorkload {
   private static final long CPU = 100_000_000;
   private static final long MEMORY = 100 << 20;
 
-  /** Longer than a step can be due: a task's start, the mean, and down-after or the pause. */
+  /** Exceeds the longest scaling delay: task start, averaging, and down-after or cooldown. */
   private static final long REST = 120_000;
 
   private final Simulation world;
@@ -71,12 +71,12 @@ final class AutoscaleWorkload {
     return PolicySpecs.labelled(spec, "autoscale", dice.between(1, 3) + "-" + dice.between(4, 12));
   }
 
-  /** Ends with a good release in a sound swarm. */
+  /** Runs random changes and faults, then heals the swarm and deploys a working image. */
   void chaos() {
     world.faults().everything();
     if (world.seed() % 4 != 3) {
       work.calmLeaders();
-    } // a step down needs a minute under one leader
+    } // scaling down needs a minute under one leader
     for (int i = 0; i < STEPS; i++) {
       step(dice.oneOf(NAMES));
       world.pass(dice.between(0, dice.oneOf(List.of(1_000, 20_000, 90_000))));
@@ -105,7 +105,7 @@ final class AutoscaleWorkload {
     }
   }
 
-  /** The loads stay as they are. */
+  /** Asserts that scaling and log writes stop under constant load. */
   void comesToRest() {
     await("rest", () -> checks.restedFor() > REST && services().allMatch(checks::fits));
     long entries = entries();
@@ -113,12 +113,12 @@ final class AutoscaleWorkload {
     world.invariants().require(entries() <= entries, "usage alone writes an entry");
   }
 
-  /** Without the one warning of each service that needs more than its maximum. */
+  /** Counts log entries, except the one warning of each service beyond its maximum. */
   private long entries() {
     return world.log().size() - services().filter(Service::isBeyondMax).count();
   }
 
-  /** From rest: first some figures are missing, then all, whatever the load does. */
+  /** Asserts that no scaling happens when first some, then all usage reports are missing. */
   void losesFigures() {
     someAgentsAreOld();
     world.pass(REST * 2 / 3);
@@ -154,7 +154,7 @@ final class AutoscaleWorkload {
         spec -> PolicySpecs.withImage(spec, image + ":" + world.now()));
   }
 
-  /** Each write changes a label, so that the checks can tell it from a step. */
+  /** Each write changes a label, so that the checks can tell it from autoscaling. */
   private void write(String name, String what, long count, UnaryOperator<ServiceSpec> change) {
     operator.attempt(
         name + " gets " + what + " and " + count + " replicas",
@@ -173,7 +173,7 @@ final class AutoscaleWorkload {
     return NAMES.stream().map(name -> Operator.service(world.state(), name));
   }
 
-  /** Two steps up and one down, and the rest after them. */
+  /** Waits long enough for two steps up, one step down, and a quiet period. */
   private void await(String what, BooleanSupplier condition) {
     world.await(what, 5 * REST, condition);
   }

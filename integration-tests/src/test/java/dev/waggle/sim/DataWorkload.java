@@ -97,7 +97,7 @@ final class DataWorkload {
         });
   }
 
-  /** The volumes may lie on a host before their services come, and that host may be silent. */
+  /** Creates the services. Their volumes may already exist on a host, which may be cut off. */
   private void createBeside(List<String> volumes, List<ServiceSpec> services) {
     SimHost box = dice.oneOf(world.hosts());
     volumes.stream()
@@ -137,7 +137,7 @@ final class DataWorkload {
   private void change(ServiceSpec spec) {
     String name = spec.nameOrEmpty();
     long kind = dice.between(0, 4);
-    // Without both the database and its pin, nothing ties those that follow it.
+    // Keep db or its pin, or nothing ties the other users of its volume to a node.
     if (kind == 0 && (!name.equals(DB) || isPinned(DB))) {
       operator.remove(name);
       linger();
@@ -160,7 +160,7 @@ final class DataWorkload {
                 Operator.service(state, name), spec -> PolicySpecs.withImage(spec, image)));
   }
 
-  /** A service goes with its volume. It comes back before or after its pin has gone. */
+  /** Removes a service and its volume, and recreates it before or after its pin is removed. */
   private void startAfresh() {
     operator.remove(SCRATCH);
     world.pass(Budgets.ATTEMPT);
@@ -203,7 +203,7 @@ final class DataWorkload {
                     .anyMatch(writer -> writer.service().equals(service)));
   }
 
-  /** No wait lasts for ever, and none needs the operator. */
+  /** Heals the swarm and asserts that all services run again without manual repair. */
   private void settle() {
     work.heal();
     specs.forEach(spec -> release(spec.nameOrEmpty(), "alpine"));

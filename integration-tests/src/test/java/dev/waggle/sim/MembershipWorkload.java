@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 
 /**
  * An operator who changes memberships at random and waits for nothing, while machines fail. Half of
- * all moves hit the machine of the move before, so that they meet it in the middle of a change.
+ * the steps target the previous step's machine, to catch it in the middle of a change.
  */
 final class MembershipWorkload {
   private static final int MOST_HOSTS = 9;
@@ -99,19 +99,19 @@ final class MembershipWorkload {
     fresh.request(SimSwarm.joinAt(dice.oneOf(world.voters()), role));
   }
 
-  /** On a new machine that does not find the old swarm, whether that runs or not. */
+  /** Restores the backup on a new machine that does not find the old swarm, running or not. */
   void restore() {
     add(fresh -> fresh.request(world.swarm().restoreOn(fresh, backup)));
     backup = world.state();
   }
 
-  /** At the address of a manager, which all agents know. */
+  /** Restores the backup at an existing manager's address, which all agents know. */
   void restoreInPlace() {
     last = world.swarm().reinstall(dice.oneOf(world.voters()));
     last.request(world.swarm().restoreOn(last, backup));
   }
 
-  /** From the swarm that was just restored, so that it admits the workers without them. */
+  /** Removes the old managers from the restored swarm, so it admits workers without them. */
   void removeOldManagers() {
     for (SimHost old : world.voters()) {
       last.manager()
@@ -124,7 +124,7 @@ final class MembershipWorkload {
     }
   }
 
-  /** The managers of one swarm are off for longer than its workers wait for them. */
+  /** Powers off the managers for longer than the workers wait for them. */
   void outage() {
     long lasts = dice.between(55_000, 100_000);
     world.voters().stream().filter(SimHost::isPowered).forEach(manager -> powerOff(manager, lasts));
@@ -180,7 +180,7 @@ final class MembershipWorkload {
     }
   }
 
-  /** All machines run and are unlocked. The operator repairs nothing else. */
+  /** Starts, reconnects and unlocks all machines, then awaits recovery without other repairs. */
   void healAndSettle() {
     world.trace().line("operator", "heals");
     world.faults().heal();

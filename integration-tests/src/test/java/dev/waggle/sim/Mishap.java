@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A release that does not get through, and the least change that an operator makes for it. The
- * service has a host port and a task on every node.
+ * A mistake that stalls an update, and the smallest change that fixes it. The service has a host
+ * port and a task on every node.
  */
 enum Mishap {
   PORT_IS_TAKEN(config(c -> c.withOrder("start-first")), config(c -> c.withOrder("stop-first"))),

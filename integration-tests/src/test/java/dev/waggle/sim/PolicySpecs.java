@@ -24,7 +24,7 @@ record PolicySpecs(Dice dice) {
   static final String STACK = "shop";
   static final String SHARDS = "shards";
 
-  /** Whose services a run has. */
+  /** The policies that a run can create services for. */
   enum Policy {
     REBALANCE,
     ORDER,

@@ -39,7 +39,7 @@ final class PolicyWorkload {
   private static final int STEPS = 24;
   private static final Duration SKEW = Duration.ofMinutes(2);
 
-  /** For a chain of four updates, or for moves one after the other. */
+  /** Enough time for a chain of four updates, or for a series of rebalancing moves. */
   private static final long SETTLES_WITHIN = 900_000;
 
   private final Simulation world;
@@ -171,7 +171,7 @@ final class PolicyWorkload {
     operator.availability(host, Availability.DRAIN);
   }
 
-  /** No new task comes up, and half-way the leader or the service changes. */
+  /** Drains a node while no new task can start. Halfway, changes the leader and a service. */
   private void drainWhilePullsStall(SimHost host) {
     long limit = MoveSupervisor.DRAIN_LIMIT.toMillis();
     long stall = limit + 3 * PolicyCheck.REACTS_WITHIN;
@@ -187,7 +187,7 @@ final class PolicyWorkload {
     return world.state().specOf(task).orElseThrow().serviceName();
   }
 
-  /** In a random order, as {@code stack deploy} does. */
+  /** Deploys the services in random order, as {@code stack deploy} does. */
   private void deploy(List<ServiceSpec> some) {
     tag++;
     for (ServiceSpec spec : shuffled(some)) {
@@ -304,7 +304,7 @@ final class PolicyWorkload {
             });
   }
 
-  /** After a good deploy in a sound swarm all runs, nothing waits, and moves come to an end. */
+  /** Heals the swarm, deploys a working image, and asserts that all services converge. */
   private void settle() {
     work.heal();
     String image = "alpine:" + ++tag;

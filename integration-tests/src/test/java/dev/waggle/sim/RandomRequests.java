@@ -55,7 +55,7 @@ final class RandomRequests {
     this.dice = world.workDice();
   }
 
-  /** The secret that some services use, and zones for some workers. */
+  /** Creates the secret that some services use, and zones for some workers. */
   void prepare(List<SimHost> workers) {
     Operator operator = new Operator(world);
     SecretSpec secret =
@@ -88,7 +88,7 @@ final class RandomRequests {
     return Payload.owning(("secret " + made++).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** One request, or two for different objects as one. */
+  /** Returns one request, or an atomic batch of two for different objects. */
   Command<?> any(ClusterState state) {
     List<Service> services = state.services().stream().toList();
     if (services.size() < 2) {

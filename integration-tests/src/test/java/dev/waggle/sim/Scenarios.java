@@ -11,14 +11,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Situations by name, in a swarm of three managers and three workers that is well. */
+/** Runs scenarios on a healthy simulated swarm of three managers and three workers. */
 final class Scenarios {
   static final int REPLICAS = 12;
   private static final int SEEDS = 3;
 
   private Scenarios() {}
 
-  /** Goes well for a few seeds, and not without that rule. */
+  /** Asserts that the scenario passes for a few seeds, and fails with this bug planted. */
   static void needs(Bug without, Consumer<Workload> scenario) {
     holds(scenario);
     assertThatThrownBy(

@@ -38,7 +38,7 @@ final class Witness {
     first.services().forEach(service -> fewest.put(service.name(), runningOf(service.name())));
   }
 
-  /** A plan has its own name for a node that it adds. */
+  /** Maps a host name to the name that the plan uses for an added node. */
   void calls(String hostname, String alias) {
     aliases.put(hostname, alias);
   }
@@ -111,7 +111,7 @@ final class Witness {
     return fewest.getOrDefault(service, 0L);
   }
 
-  /** The service of each task that waits for a node in a place that did not wait at first. */
+  /** The service of each task that waits for a node in a slot that was not pending at first. */
   List<String> newlyWaiting() {
     Map<List<Object>, String> waiting = waiting(last);
     waiting.keySet().removeAll(waiting(first).keySet());

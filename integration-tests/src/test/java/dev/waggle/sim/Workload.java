@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A swarm of three managers and some workers, one service, and trouble by chance. */
+/** A swarm of three managers and some workers, one service, and random faults. */
 final class Workload {
   static final String SERVICE = "web";
 
@@ -70,7 +70,7 @@ final class Workload {
     return managers;
   }
 
-  /** Three managers, so many workers, all with sessions; so many tasks, all running. */
+  /** Starts three managers, the workers and the service, and waits until all tasks run. */
   void begin(int withWorkers, long withReplicas) {
     managers.add(world.swarm().init("m1"));
     managers.add(world.swarm().join("m2", Role.MANAGER));
@@ -84,13 +84,13 @@ final class Workload {
     operator.awaitRunning(SERVICE, replicas, Budgets.ATTEMPTS);
   }
 
-  /** Besides: one that always fails and is tried so often, and one with a host port. */
+  /** Creates two more services: one that always fails, and one with a host port. */
   void createOthers() {
     operator.create(failing(FAILING, FAILING_REPLICAS, FAILING_ATTEMPTS));
     operator.create(published(PUBLISHED, PUBLISHED_REPLICAS));
   }
 
-  /** A service whose tasks end by themselves and are started anew at most so often. */
+  /** Returns a service whose tasks crash and are restarted at most {@code attempts} times. */
   static ServiceSpec failing(String name, long replicas, long attempts) {
     RestartPolicy policy =
         new RestartPolicy(
@@ -147,7 +147,7 @@ final class Workload {
         .ifPresent(any -> world.log().deposeUnaware(world.workDice().between(0, 900)));
   }
 
-  /** As {@link #trouble}, or two of three managers are lost for good. */
+  /** Like {@link #trouble}, but sometimes loses two of three managers permanently. */
   void worstTrouble() {
     if (world.workDice().chance(MAJORITY_LOST)) {
       loseMajority();
@@ -156,7 +156,7 @@ final class Workload {
     }
   }
 
-  /** A process is killed, and its next start may take twice as long as grace. */
+  /** Kills a random node. Its next start may take twice the grace period. */
   void slowStart() {
     Dice dice = world.workDice();
     long away = dice.between(100, 10_000);
@@ -165,7 +165,7 @@ final class Workload {
     world.pass(away + takes);
   }
 
-  /** One thing goes wrong with one machine, for a while; never with two managers at once. */
+  /** Injects one random, temporary fault. Only a pause affects several managers at once. */
   void trouble() {
     trouble(world.workDice().oneOf(world.hosts()));
   }
@@ -201,8 +201,8 @@ final class Workload {
   }
 
   /**
-   * Two managers are lost, and the third goes on with what it has. They come back, perhaps before
-   * that, and are removed and join anew; of what they ran their engines have lost nothing.
+   * Powers off two managers and forces a new cluster on the third. The two then return, are removed
+   * and join as new nodes. Their engines keep their containers.
    */
   private void loseMajority() {
     Dice dice = world.workDice();
@@ -260,7 +260,7 @@ final class Workload {
                 .isPresent());
   }
 
-  /** What the third had not heard of is done once more. */
+  /** Repeats the writes that the surviving manager may have missed. */
   private void wantAgain() {
     operator.create(SERVICE, replicas);
     operator.scale(SERVICE, replicas);
@@ -300,7 +300,7 @@ final class Workload {
     }
   }
 
-  /** All is well again, and every machine has a session. */
+  /** Ends all faults and waits until every machine has a session. */
   void heal() {
     world.faults().heal();
     world.passPauses();
@@ -313,7 +313,7 @@ final class Workload {
     operator.awaitSessions(world.hosts().toArray(SimHost[]::new));
   }
 
-  /** All is well again; then everything that is wanted runs, and nothing else. */
+  /** Ends all faults and waits until exactly the desired tasks run. */
   void healAndSettle() {
     heal();
     operator.awaitRunning(
@@ -330,7 +330,7 @@ final class Workload {
                 .isPresent());
   }
 
-  /** Of {@link #createOthers}: what always fails was given up, what is published runs. */
+  /** Waits until the failing service has used up its restarts and the published one runs. */
   void settleOthers() {
     operator.awaitRunning(PUBLISHED, PUBLISHED_REPLICAS, Budgets.STUCK + Budgets.ATTEMPTS);
     world.await(

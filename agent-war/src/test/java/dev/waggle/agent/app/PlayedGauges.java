@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** The kernel tells of the tasks that have a pid. The memory says which way was taken. */
+/** Fake gauges. The memory value shows whether the kernel was read or the engine was asked. */
 class PlayedGauges implements Gauges {
   static final long READ = 1;
   static final long ASKED = 2;

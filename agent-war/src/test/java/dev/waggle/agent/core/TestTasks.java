@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tasks as a manager would assign them, with all that a test is not about filled in. */
+/** Builds tasks as a manager would assign them, with defaults for all other fields. */
 public final class TestTasks {
   public static final Instant THEN = Instant.parse("2026-11-24T08:00:00Z");
   public static final NodeId NODE = new NodeId("n".repeat(25));
@@ -89,7 +89,7 @@ public final class TestTasks {
     return new LocalTask(assigned(number, desired), TaskStatus.of(THEN, own, own.apiName()), false);
   }
 
-  /** The task with the options that a leader reads from these words of {@code docker run}. */
+  /** Returns the task with these {@code docker run} options, parsed as the leader does. */
   public static AssignedTask withOptions(AssignedTask task, String words) {
     ServiceSpec spec =
         ServiceSpec.of("web", task.task().spec().orElseThrow(), ServiceMode.Replicated.ONE)

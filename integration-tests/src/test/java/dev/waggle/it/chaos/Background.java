@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A program that runs beside a test until its input ends, or its machine does. */
+/** A program that runs in the background until its stdin closes or its machine stops. */
 final class Background implements AutoCloseable {
   private final Path output;
   private final Process process;
@@ -26,7 +26,7 @@ final class Background implements AutoCloseable {
     }
   }
 
-  /** The whole lines that it has printed so far. */
+  /** Returns the complete lines printed so far. */
   String said() {
     try {
       String text = Files.readString(output);
@@ -45,7 +45,7 @@ final class Background implements AutoCloseable {
     eventually(count + " more lines").until(() -> said().lines().count() >= enough);
   }
 
-  /** Ends it, and returns all that it has printed. */
+  /** Ends the program and returns its output. */
   String end() {
     close();
     return said();

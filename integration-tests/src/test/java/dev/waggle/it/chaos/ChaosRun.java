@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * One history: clients call all managers while faults come and go, one or two at a time. It must be
- * linearizable, it must prove something, and a stale read that is planted in it must be found.
+ * Records a history of calls to all managers under one or two faults at a time. The history must be
+ * linearizable and conclusive, and the checker must find a stale read that is planted in it.
  */
 final class ChaosRun {
   private static final int WRITES_UNDER_A_FAULT = 10;
@@ -35,7 +35,7 @@ final class ChaosRun {
   /**
    * What to run.
    *
-   * @param length the least; a run that has proved nothing by then goes on for a while
+   * @param length the minimum duration; an inconclusive run is extended for a while
    * @param staleReads makes a run fail, to show that it can
    */
   record Plan(long seed, Duration length, List<Kind> kinds, boolean staleReads) {
@@ -67,7 +67,7 @@ final class ChaosRun {
     this.clients = ConfigClients.start(swarm, random, plan.staleReads());
   }
 
-  /** Leaves the swarm whole, and the history and the managers' logs in {@code target/chaos}. */
+  /** Runs the plan and heals the swarm. Saves the history and logs in {@code target/chaos}. */
   static void check(FaultSwarm swarm, Plan plan) throws IOException, InterruptedException {
     int managers = swarm.managers().size();
     Path directory = Path.of("target/chaos", plan.seed() + "-" + managers).toAbsolutePath();
@@ -145,7 +145,7 @@ final class ChaosRun {
     one.fault().heal().run();
   }
 
-  /** One kind or two different ones. Each comes once before any comes again. */
+  /** Draws one or two different kinds of fault. No kind repeats until all were drawn. */
   private List<Kind> draw() {
     if (deck.isEmpty()) {
       List<Kind> kinds = new ArrayList<>(plan.kinds());

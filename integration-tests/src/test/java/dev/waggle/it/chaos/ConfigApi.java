@@ -56,7 +56,7 @@ record ConfigApi(UnixHttp socket, boolean stale) {
     return stale ? socket.stale(path) : socket.get(path);
   }
 
-  /** An error counts as "not carried out" unless it says otherwise: that is the promise. */
+  /** Classifies an answer. By the API's contract an error has no effect unless it says so. */
   static Response response(Request request, Answer answer) {
     String body = answer.body().strip();
     if (answer.status() / 100 == 2) {

@@ -102,7 +102,7 @@ final class ConfigClients implements AutoCloseable {
     }
   }
 
-  /** The first three choices only read. */
+  /** Builds a request. Choices 0 to 2 are reads. */
   private Request choose(String name, int choice) {
     if (choice < 3) {
       return choice == 0 ? Request.list() : Request.read(name);
@@ -144,7 +144,7 @@ final class ConfigClients implements AutoCloseable {
     }
   }
 
-  /** Returns when every call has ended; throws what a client could not make sense of. */
+  /** Waits for all calls to end. Throws if a client got a response that it could not parse. */
   @Override
   public void close() {
     closed = true;

@@ -1,8 +1,8 @@
 package dev.waggle.it.chaos;
 
-/** What can happen to a machine, and how it ends. */
+/** The faults that a test can inject into a machine and heal. */
 enum Fault {
-  /** The node's process ends without notice; the machine and its tasks go on. */
+  /** SIGKILL for the node's process. The machine and its tasks keep running. */
   KILL(false) {
     @Override
     void strike(FaultSwarm swarm, int host) {
@@ -15,7 +15,7 @@ enum Fault {
     }
   },
 
-  /** The node's process stands still; the machine and its tasks go on. */
+  /** SIGSTOP for the node's process. The machine and its tasks keep running. */
   FREEZE(false) {
     @Override
     void strike(FaultSwarm swarm, int host) {
@@ -28,7 +28,7 @@ enum Fault {
     }
   },
 
-  /** Everything on the machine ends without notice, and nobody answers for it. */
+  /** All processes on the machine are killed, and it becomes unreachable. */
   POWER_OFF(true) {
     @Override
     void strike(FaultSwarm swarm, int host) {
@@ -41,7 +41,7 @@ enum Fault {
     }
   },
 
-  /** Nobody answers for the machine; everything on it goes on. */
+  /** The machine becomes unreachable. Its processes keep running. */
   UNPLUG(true) {
     @Override
     void strike(FaultSwarm swarm, int host) {
@@ -54,7 +54,7 @@ enum Fault {
     }
   },
 
-  /** The line to one other manager is dead; both reach the third. */
+  /** The link to one other manager is dead; both reach the third. */
   CUT(false) {
     @Override
     void strike(FaultSwarm swarm, int host) {

@@ -26,10 +26,10 @@ import org.awaitility.core.ConditionFactory;
 
 /** One swarm: the first machines are its managers, the others its workers. */
 public final class FaultSwarm implements AutoCloseable {
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   static final Duration PATIENCE = Duration.ofMinutes(4);
 
-  /** What a swarm has unless it is told otherwise; all times of its judgement follow it. */
+  /** The default heartbeat period. The failure detection timeouts derive from it. */
   private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
   private static final String SETTINGS = "/waggle/v1/settings";
@@ -48,13 +48,13 @@ public final class FaultSwarm implements AutoCloseable {
     this.machines = managers + workers;
   }
 
-  /** On machines without engines, where tasks are processes. */
+  /** Starts a swarm on machines without engines, where tasks are processes. */
   static FaultSwarm ofProcesses(String prefix, String network, int managers, int workers) {
     return begun(new FaultSwarm(Swarms.bareHosts(prefix, network), managers, workers));
   }
 
   /**
-   * Managers on machines without engines.
+   * Starts managers on machines without engines.
    *
    * @param clocks whether they get {@link WallClocks}
    */
@@ -79,12 +79,12 @@ public final class FaultSwarm implements AutoCloseable {
     return begun(swarm);
   }
 
-  /** Of nodes that the caller has prepared, and not started. */
+  /** Forms a swarm of nodes that the caller has prepared but not started. */
   public static FaultSwarm of(WaggleSwarm nodes, int managers, int workers) {
     return begun(new FaultSwarm(nodes, managers, workers));
   }
 
-  /** The node's logs stay off it, because their last lines matter most. */
+  /** Mounts the data disk. Logs go elsewhere, so that a power cut keeps their last lines. */
   private void addDisk(int host) {
     Path data = nodes.dataDirectory(host);
     hosts().addDisk(host, data);
@@ -96,14 +96,14 @@ public final class FaultSwarm implements AutoCloseable {
     }
   }
 
-  /** On machines with an engine each. */
+  /** Starts a swarm on machines with an engine each. */
   static FaultSwarm ofContainers(int managers, int workers) {
     return begun(new FaultSwarm(Swarms.hosts("flte", "10.56.0"), managers, workers));
   }
 
   /**
-   * Three managers, each with an engine, on a build machine that has other work: nodes that need
-   * three times as long to start as they should are not Down before that.
+   * Starts three managers with engines and three times the heartbeat period, so that a node that
+   * restarts slowly on a busy build machine is not marked Down.
    */
   static FaultSwarm ofPatientManagers() {
     return begun(new FaultSwarm(Swarms.hosts("fltq", "10.55.0"), 3, 0), HEARTBEAT.multipliedBy(3));
@@ -149,7 +149,7 @@ public final class FaultSwarm implements AutoCloseable {
     awaitWhole();
   }
 
-  /** What an operator does before an upgrade of slow machines, and undoes after it. */
+  /** Runs the upgrade with a longer grace period, as an operator of slow machines would. */
   void patiently(Runnable upgrade) {
     Duration before = Duration.ofNanos(get(1, SETTINGS).path("Grace").asLong());
     setGrace(PATIENCE);
@@ -165,8 +165,8 @@ public final class FaultSwarm implements AutoCloseable {
   }
 
   /**
-   * The machine joins in its part, by way of a manager. On a busy machine that goes on after the
-   * answer, as Docker's does.
+   * Joins the machine in its role through the manager {@code by}. As with Docker, a slow join
+   * continues in the background after the response.
    */
   void join(int host, int by) {
     String role = host <= managers ? "Manager" : "Worker";
@@ -208,12 +208,12 @@ public final class FaultSwarm implements AutoCloseable {
     return machines().stream().filter(other -> other != host).toList();
   }
 
-  /** Runs something on a machine; it must work. */
+  /** Runs a command on a machine and asserts that it succeeds. */
   void run(int host, String... command) {
     new Command(hosts().on(host, List.of(command)), hosts().environment()).run().required();
   }
 
-  /** Drops all that comes to a machine from others ({@code -I}), or not any more ({@code -D}). */
+  /** Inserts ({@code -I}) or deletes ({@code -D}) a rule that drops all inbound traffic. */
   void firewall(int host, String verb) {
     run(host, "iptables", "-w", verb, "INPUT", "-i", "eth0", "-j", "DROP");
   }
@@ -229,14 +229,14 @@ public final class FaultSwarm implements AutoCloseable {
         .ignoreExceptionsInstanceOf(IOException.class);
   }
 
-  /** The answer to a question, asked again until there is a good one. */
+  /** Repeats a GET until its status is 200, and returns the body. */
   public JsonNode get(int host, String path) {
     return eventually(path + " of machine " + host)
         .until(() -> api(host).get(path), answer -> answer.status() == 200)
         .json();
   }
 
-  /** The answer to a request that must be carried out. */
+  /** Sends a POST and asserts a 2xx status. */
   Answer post(int host, String path, String body) {
     return send("POST", host, path, body);
   }
@@ -259,9 +259,7 @@ public final class FaultSwarm implements AutoCloseable {
     }
   }
 
-  /**
-   * The nodes by machine as one manager shows them; waits while it cannot. Removed ones left out.
-   */
+  /** Returns the nodes that a manager lists, by machine. Retries until the manager answers. */
   public Map<Integer, JsonNode> nodesAt(int asked) {
     Map<Integer, JsonNode> found = new TreeMap<>();
     get(asked, "/nodes").forEach(node -> machineOf(node).ifPresent(host -> found.put(host, node)));
@@ -282,7 +280,7 @@ public final class FaultSwarm implements AutoCloseable {
     return node.at("/ManagerStatus/Leader").asBoolean();
   }
 
-  /** The machine whose manager leads, as another one shows it. */
+  /** Returns the leader's machine according to the manager {@code asked}. */
   int leaderAt(int asked) {
     return eventually("a leader, asked at " + asked)
         .until(
@@ -308,7 +306,7 @@ public final class FaultSwarm implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Every manager shows every node ready and every manager reachable, and they agree who leads. */
+  /** Waits until every manager lists all nodes ready and reachable. Asserts a single leader. */
   public void awaitWhole() {
     for (int asked : managers()) {
       eventually("all ready, asked at machine " + asked)
@@ -333,7 +331,7 @@ public final class FaultSwarm implements AutoCloseable {
         : List.of(all.size() + " nodes");
   }
 
-  /** Each manager's own state shows there what the leader's does. Nobody may write meanwhile. */
+  /** Waits until each manager's stale read of the path equals the leader's. Stop writes first. */
   void awaitSameEverywhere(String path) {
     for (int host : managers()) {
       eventually("machine " + host + " itself knows what the leader knows")

@@ -19,12 +19,12 @@ import java.util.stream.Stream;
  * property {@code waggle.vm.dir} names a directory that keeps its tree for the next run.
  */
 final class Guest implements AutoCloseable {
-  /** The last byte of its address. */
+  /** The last byte of the VM's address. */
   static final int HOST = 100;
 
   static final Path ROOT = Path.of(System.getProperty("waggle.root")).normalize();
 
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final Duration PATIENCE = Duration.ofMinutes(20);
 
   private final String kept = System.getProperty("waggle.vm.dir", "");
@@ -38,9 +38,9 @@ final class Guest implements AutoCloseable {
     environment.put("VM_SLOW", System.getenv().getOrDefault("VM_SLOW", "2"));
   }
 
-  /** From a fresh disk with this package. */
+  /** Boots from a fresh disk with this package installed. */
   void boot(String deb) {
-    tool("poweroff").required(); // what a run that was killed has left
+    tool("poweroff").required(); // cleans up after a killed run
     if (!Files.exists(directory.resolve("key"))) {
       tool("build").required();
     }
@@ -48,7 +48,7 @@ final class Guest implements AutoCloseable {
     tool("boot").required();
   }
 
-  /** The output of root's script, which must succeed. */
+  /** Runs a script as root, asserts success and returns its output. */
   String run(String script) {
     Command.Answer answer = attempt(script);
     assertThat(answer.exitCode()).as("%s%n%s%s", script, answer.output(), answer.errors()).isZero();
@@ -67,7 +67,7 @@ final class Guest implements AutoCloseable {
         .required();
   }
 
-  /** How often its kernel has ended for a reboot. The console tells it while ssh is off. */
+  /** Counts the reboots in the console log, which is readable while ssh is down. */
   long reboots() throws IOException {
     return Files.readAllLines(directory.resolve("console.log"), StandardCharsets.ISO_8859_1)
         .stream()

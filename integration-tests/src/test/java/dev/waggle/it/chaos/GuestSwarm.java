@@ -24,7 +24,7 @@ final class GuestSwarm implements AutoCloseable {
   static final int MANAGER = 1;
   static final int OPEN = 8080;
 
-  /** The port that the manual closes. */
+  /** The port that the firewall example in the docs closes. */
   static final int CLOSED = 5432;
 
   private static final int OUTSIDE = 2;
@@ -128,13 +128,13 @@ final class GuestSwarm implements AutoCloseable {
     }
   }
 
-  /** Ends with the first request that is lost. */
+  /** Sends requests from the outside client. Stops at the first lost request. */
   String ask(int host, int port) {
     List<String> line = List.of(hosts.traffic().toString(), "ask", "20", hosts.address(host, port));
     return new Command(hosts.on(OUTSIDE, line), hosts.environment()).run().required();
   }
 
-  /** Requests by new and by kept connections, until it is closed. */
+  /** Sends requests on new and kept-alive connections until the result is closed. */
   Background load(int host, int port) {
     Background load =
         new Background(hosts, OUTSIDE, hosts.traffic() + " load 0.5 " + hosts.address(host, port));

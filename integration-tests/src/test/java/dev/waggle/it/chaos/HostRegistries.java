@@ -45,7 +45,7 @@ public final class HostRegistries implements AutoCloseable {
     return name() + "/app:" + build;
   }
 
-  /** Leaves no copy on a machine, and returns its {@link #variables}. */
+  /** Pushes an image, removes the local copy and returns the build's {@link #variables}. */
   String push(int build) {
     return push(build, build);
   }
@@ -60,7 +60,7 @@ public final class HostRegistries implements AutoCloseable {
     return variables(tag);
   }
 
-  /** For {@code docker --config}: it has the login. */
+  /** Returns a directory for {@code docker --config} that holds the credentials. */
   public Path configuration() {
     return directory;
   }
@@ -75,7 +75,7 @@ public final class HostRegistries implements AutoCloseable {
     servers.get(host - 1).launch();
   }
 
-  /** What the stack file reads. */
+  /** Returns the environment variables that the stack file reads. */
   String variables(int build) {
     return "IMAGE=%s REGISTRY=%s LOGIN=%s".formatted(image(build), name(), login());
   }
@@ -87,7 +87,7 @@ public final class HostRegistries implements AutoCloseable {
         .toList();
   }
 
-  /** The old login is refused from now on. */
+  /** Changes the user name, so that the registry refuses the old credentials. */
   void changeLogin() throws IOException {
     Path users = directory.resolve("htpasswd");
     Files.writeString(users, Files.readString(users).replace(PrivateRegistry.USER, "successor"));

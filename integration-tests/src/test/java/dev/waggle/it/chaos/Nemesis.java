@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** The faults under which a history is recorded. The seed decides all but who leads. */
+/** Injects the faults of a chaos run. The seed determines everything except the leader. */
 final class Nemesis {
   private static final Duration BRIEF = Duration.ofSeconds(5);
   private static final Duration LONG = Duration.ofSeconds(60);
@@ -42,11 +42,7 @@ final class Nemesis {
     CLOCK
   }
 
-  /**
-   * A fault that is in force.
-   *
-   * @param what for people
-   */
+  /** An active fault, with its description and the action that heals it. */
   record Struck(String what, Runnable heal) {}
 
   private final FaultSwarm swarm;
@@ -59,7 +55,7 @@ final class Nemesis {
     this.nodes = swarm.nodesAt(1);
   }
 
-  /** All managers, the victim first. Two times of three that is the leader. */
+  /** Returns all managers, the victim first. The victim is the leader two times out of three. */
   List<Integer> aim(int leader, Random random) {
     List<Integer> order = new ArrayList<>(swarm.managers());
     order.remove(Integer.valueOf(leader));
@@ -130,7 +126,7 @@ final class Nemesis {
         () -> WallClocks.set(hosts, host, Duration.ZERO));
   }
 
-  /** Beside another fault either step may be refused, or stay unknown; {@link #settle} ends it. */
+  /** Under a second fault either role change may fail or time out; see {@link #settle}. */
   private Struck demote(int host, List<Integer> others) {
     boolean done = others.stream().anyMatch(by -> setRole(host, "worker", by, BRIEF));
     return new Struck(
@@ -151,7 +147,7 @@ final class Nemesis {
   }
 
   /**
-   * Waits until all are managers and well, once every fault is healed.
+   * Waits until all nodes are reachable managers. Call it after every fault is healed.
    *
    * @param demoted the machines that may be workers
    */

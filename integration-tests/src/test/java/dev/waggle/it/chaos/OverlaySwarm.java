@@ -19,21 +19,21 @@ import java.util.stream.Collectors;
 import org.awaitility.core.ThrowingRunnable;
 
 /**
- * A manager and two workers as their user sees them, and a fourth machine outside the swarm. That
- * one is their client, their nameserver, and the server {@code outside.test}.
+ * A manager and two workers as their user sees them, and a fourth machine outside the swarm. The
+ * fourth is their client, their nameserver, and the server {@code outside.test}.
  */
 final class OverlaySwarm implements AutoCloseable {
   static final int OUTSIDE = 4;
   static final List<Integer> ALL = List.of(1, 2, 3);
 
-  /** So many requests miss one of three tasks less than once in a billion times. */
+  /** This many requests miss one of three tasks less than once in a billion times. */
   static final int MANY = 60;
 
   private final FaultSwarm swarm;
   private final Hosts hosts;
   private Path socket;
 
-  /** Makes the machines, without nodes; skips the test where there can be none. */
+  /** Creates the machines without starting nodes. Skips the test if that is not possible. */
   OverlaySwarm(Hosts hosts) throws IOException {
     Hosts.assumePossible();
     Hosts.assumeInstalled("wg", "wireguard-go", "python3");
@@ -59,7 +59,7 @@ final class OverlaySwarm implements AutoCloseable {
     docker("swarm init " + ofSwarm + " " + ofNode.apply(1));
     String token = docker("swarm join-token -q worker");
     for (int host : swarm.workers()) {
-      // On a busy machine a join goes on after its answer.
+      // On a busy machine a join continues after the command returns.
       client(host)
           .docker(
               "swarm join %s --token %s %s"
@@ -68,7 +68,7 @@ final class OverlaySwarm implements AutoCloseable {
     swarm.awaitWhole();
   }
 
-  /** Commands go to a manager that the test has started itself. */
+  /** Directs further commands to a manager that the test has started itself. */
   void manageBy(Path managers) {
     socket = managers;
   }
@@ -89,12 +89,12 @@ final class OverlaySwarm implements AutoCloseable {
     return new Client(hosts.engineSocket(host));
   }
 
-  /** A command at the manager, which must work. */
+  /** Runs a docker command on the manager and asserts success. */
   String docker(String words) {
     return client(1).docker(words).required().strip();
   }
 
-  /** A line of shell on a machine, which must work. */
+  /** Runs a shell command on a machine and asserts success. */
   String on(int host, String line) {
     return new Command(hosts.on(host, List.of("sh", "-c", line)), hosts.environment())
         .run()
@@ -118,12 +118,12 @@ final class OverlaySwarm implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** A command in a task of the service, which must work. */
+  /** Runs a command in a task of the service and asserts success. */
   String in(int host, String service, String command) {
     return engine(host).docker("exec " + container(host, service) + " " + command).required();
   }
 
-  /** Starts a server that is no task, and returns its pid. */
+  /** Starts a server directly on the host and returns its pid. */
   String serve(int host, int port) {
     String pid =
         on(
@@ -153,7 +153,7 @@ final class OverlaySwarm implements AutoCloseable {
             + stack);
   }
 
-  /** Waits until just so many tasks of the service run, all of them wanted; returns their ids. */
+  /** Waits until exactly {@code count} tasks run and are desired to; returns their ids. */
   List<String> awaitTasks(String service, int count) {
     List<String> ids = new ArrayList<>();
     soon(
@@ -172,7 +172,7 @@ final class OverlaySwarm implements AutoCloseable {
     return ids;
   }
 
-  /** Waits until each machine leads the port to all tasks of the service, and to no other. */
+  /** Waits until each machine routes the port to all tasks of the service, and to no other. */
   List<String> awaitServing(String service, int count, int port) {
     soon(
         () -> {
@@ -184,12 +184,12 @@ final class OverlaySwarm implements AutoCloseable {
     return awaitTasks(service, count);
   }
 
-  /** Asks these machines from outside; no request may be lost. */
+  /** Sends requests to these machines from outside and asserts that none is lost. */
   List<Reply> ask(int port, List<Integer> machines) {
     return Reply.answered(tryFrom(OUTSIDE, targets(port, machines)));
   }
 
-  /** Asks from a task of the service; no request may be lost. */
+  /** Sends requests from a task of the service and asserts that none is lost. */
   List<Reply> ask(int host, String service, String targets) {
     return Reply.answered(in(host, service, "traffic ask " + MANY + " " + targets));
   }
@@ -204,7 +204,7 @@ final class OverlaySwarm implements AutoCloseable {
         .collect(Collectors.joining(" "));
   }
 
-  /** What clients outside print who ask before, during and after the event. */
+  /** Sends requests from outside before, during and after the event; returns the client's log. */
   String underLoad(int port, List<Integer> machines, Runnable event) {
     try (Background load =
         new Background(hosts, OUTSIDE, hosts.traffic() + " load 0.05 " + targets(port, machines))) {
@@ -223,7 +223,7 @@ final class OverlaySwarm implements AutoCloseable {
     awaitServing(service, count, port);
   }
 
-  /** Watches a machine's cable for a word. */
+  /** Searches the packets on a machine's {@code eth0} for a word. */
   Background sniff(int host, String word) {
     Background wire = new Background(hosts, host, hosts.traffic() + " sniff eth0 " + word);
     wire.awaitSaid("listening");

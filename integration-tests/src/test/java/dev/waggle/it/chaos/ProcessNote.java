@@ -8,15 +8,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * What the process runtime notes of a task's process: its line of {@code /proc/PID/stat}. Pids are
- * used again, by threads, too, so that only the start time tells whether it is the same.
+ * Checks the {@code /proc/PID/stat} line that the process runtime saves for a task. Processes and
+ * threads reuse pids, so only the start time identifies a process.
  */
 final class ProcessNote {
   private static final int START = 19;
 
   private ProcessNote() {}
 
-  /** Whether the very process of which this was noted runs now. */
+  /** Returns whether the process of this saved stat line still runs. */
   static boolean stillRuns(String noted) {
     Path stat = Path.of("/proc", noted.split(" ", 2)[0], "stat");
     try {
@@ -32,7 +32,7 @@ final class ProcessNote {
     }
   }
 
-  /** What follows the name, which may hold anything. */
+  /** Returns the fields after the process name, which may contain any character. */
   private static String[] fields(String line) {
     return line.substring(line.lastIndexOf(')') + 2).split(" ");
   }

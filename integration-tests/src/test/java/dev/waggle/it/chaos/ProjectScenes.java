@@ -54,7 +54,7 @@ abstract class ProjectScenes {
             .formatted(LABEL, name, options, command));
   }
 
-  /** Returns when it listens, so that a lost request is the network's fault. */
+  /** Starts a server and waits until it listens, so a lost request is the network's fault. */
   private void serve(int host, String name, String options) {
     create(host, name, options, "traffic serve 80");
     docker(host, "start " + name);
@@ -76,7 +76,7 @@ abstract class ProjectScenes {
     serve(HERE, "notes-app", "--network notes -p 8090:80");
     String own = swarm.targets(8090, List.of(HERE));
 
-    // So many requests meet the task of this machine, too.
+    // Enough requests to reach this machine's own task, too.
     Reply.answered(
         docker(
             HERE,
@@ -109,7 +109,7 @@ abstract class ProjectScenes {
   void so_does_that_of_a_container_that_was_connected_to_the_overlay_later() {
     bridge("notes");
     serve(HERE, "notes-cache", "--network notes --network-alias memo");
-    // The engines of these hosts do not have their nameserver.
+    // The engines of the test hosts do not use the hosts' nameserver.
     String options = "--network notes --dns " + swarm.hosts().address(OUTSIDE);
     create(HERE, "late", options, "traffic ask 1 shop_db:80 memo:80 outside.test:80");
     docker(HERE, "network connect common late");

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What became of one request of {@code tools/traffic}. For a lost one, service, node, task and
+ * The result of one request of {@code tools/traffic}. For a lost one, service, node, task and
  * client are those of the last answer on its connection, or empty.
  *
  * @param error why it was lost; empty if it was answered
@@ -31,7 +31,7 @@ record Reply(
     return !error.isEmpty();
   }
 
-  /** The requests that a client has printed, all of which must have been answered. */
+  /** Parses a client's output and asserts that every request was answered. */
   static List<Reply> answered(String output) {
     List<Reply> replies = output.lines().map(Reply::of).toList();
     assertThat(replies)

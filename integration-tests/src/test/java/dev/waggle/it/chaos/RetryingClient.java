@@ -7,10 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A client that reads and writes through one manager and, when that gives no good answer, once more
- * through the next one.
- */
+/** A client that reads and writes through one manager, and retries once through the next. */
 final class RetryingClient implements Runnable, AutoCloseable {
   private static final String SPEC =
       """
@@ -33,7 +30,7 @@ final class RetryingClient implements Runnable, AutoCloseable {
     this.thread = new Thread(this, "client at " + first);
   }
 
-  /** One that prefers each manager. */
+  /** Starts one client for each manager. */
   static List<RetryingClient> atEach(FaultSwarm swarm) {
     List<RetryingClient> clients =
         swarm.managers().stream().map(host -> new RetryingClient(swarm, host)).toList();
@@ -41,7 +38,7 @@ final class RetryingClient implements Runnable, AutoCloseable {
     return clients;
   }
 
-  /** Why a request and its one repetition both failed. */
+  /** Returns the errors of the requests whose retry failed, too. */
   List<String> failures() {
     return List.copyOf(failures);
   }

@@ -36,7 +36,7 @@ final class Running {
     this.replicas = replicas;
   }
 
-  /** The service that is there all the time: two tasks on each machine. */
+  /** Returns the service that runs throughout the tests, with two tasks per machine. */
   static Running steady(FaultSwarm swarm) {
     return of(swarm, "steady", 2 * swarm.machines().size());
   }
@@ -51,7 +51,7 @@ final class Running {
     return running;
   }
 
-  /** Waits until so many tasks run as are wanted, and no other is wanted. */
+  /** Waits until exactly {@code replicas} tasks are desired to run, and all of them do. */
   void awaitAll(int asked) {
     eventually(replicas + " tasks of " + name + " run, asked at " + asked)
         .untilAsserted(
@@ -63,9 +63,7 @@ final class Running {
                             assertThat(task.at("/Status/State").asText()).isEqualTo("running")));
   }
 
-  /**
-   * Waits until exactly what is wanted runs on these machines: nothing is missing, nothing twice.
-   */
+  /** Waits until these machines run exactly the desired tasks. */
   void awaitOnly(Collection<Integer> machines, int asked) {
     eventually("what runs of " + name + " is what is wanted")
         .untilAsserted(
@@ -96,7 +94,7 @@ final class Running {
         .toList();
   }
 
-  /** All that the manager still knows of. */
+  /** Returns all tasks of the service that the manager lists, including finished ones. */
   List<JsonNode> tasks(int asked) {
     return StreamSupport.stream(
             swarm.get(asked, "/tasks?filters={%22service%22:[%22" + name + "%22]}").spliterator(),
@@ -104,7 +102,7 @@ final class Running {
         .toList();
   }
 
-  /** The processes by task that run on the machines, and are wanted there. */
+  /** Returns the processes of the desired tasks, by machine and task id. */
   Map<Integer, Map<String, String>> processes(Collection<Integer> machines) {
     return processes(machines, wanted(1));
   }
@@ -155,7 +153,7 @@ final class Running {
     return found;
   }
 
-  /** What ran runs on, as the same processes of the same tasks, and is still wanted. */
+  /** Asserts that these tasks still run as the same processes, and are still desired. */
   void assertUntouched(Map<Integer, Map<String, String>> before, int asked) {
     Map<Integer, Map<String, String>> now = processes(before.keySet(), tasks(asked));
     List<String> wanted = wanted(asked).stream().map(task -> task.path("ID").asText()).toList();
@@ -168,7 +166,7 @@ final class Running {
         });
   }
 
-  /** What became of each task, a line for each. */
+  /** Describes the state of each task, one per line. */
   private String stories(int asked) {
     return tasks(asked).stream()
         .map(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * Gives tests one swarm of three managers and two workers, whose tasks are processes, for all
- * classes of the run. Each test leaves it whole.
+ * classes of the run. Each test must leave it healthy.
  */
 final class SharedSwarm implements ParameterResolver {
   private static final int MANAGERS = 3;

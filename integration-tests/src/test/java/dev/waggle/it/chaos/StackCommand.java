@@ -12,7 +12,7 @@ import java.nio.file.Path;
 record StackCommand(FaultSwarm swarm, int host) {
   static final Path FILES = Path.of("src/test/resources/stacks").toAbsolutePath();
 
-  /** Returns all that it has printed. It must exit with that code. */
+  /** Runs the command, asserts its exit code and returns stdout and stderr. */
   String run(int exit, String variables, String words) {
     Command.Answer answer = client().shell(line(variables, words));
     String said = answer.output() + answer.errors();
@@ -20,7 +20,7 @@ record StackCommand(FaultSwarm swarm, int host) {
     return said;
   }
 
-  /** Its first line is its process id, and its last one {@code exit CODE}. */
+  /** Starts the command. The output begins with its pid and ends with {@code exit CODE}. */
   Background start(String variables, String words) {
     return new Background(
         swarm.hosts(),

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 
-/** Deploys the files of {@code resources/policies} as the stack {@code s}, and looks at it. */
+/** Deploys the files of {@code resources/policies} as the stack {@code s}, and inspects it. */
 final class StackUser implements AutoCloseable {
   private final FaultSwarm swarm;
   private int manager = 1;
@@ -56,7 +56,7 @@ final class StackUser implements AutoCloseable {
         .required();
   }
 
-  /** A line of shell whose docker command speaks to that machine's own engine. */
+  /** Runs a shell command with {@code DOCKER_HOST} set to the machine's own engine. */
   String engine(int host, String line) {
     return new Client(swarm.hosts().engineSocket(host)).shell(line).required().strip();
   }
@@ -74,8 +74,8 @@ final class StackUser implements AutoCloseable {
   }
 
   /**
-   * A node reports the tasks that it stops, which may change its version between the command's two
-   * requests.
+   * Updates a node and retries on a version conflict. The node's reports of stopped tasks may
+   * change its version between the command's two requests.
    */
   void update(int host, String options) {
     String command = "node update " + options + " " + swarm.hosts().name(host);
@@ -106,7 +106,7 @@ final class StackUser implements AutoCloseable {
         .toList();
   }
 
-  /** Asks the machine's port from the next machine. */
+  /** Sends a GET to the machine's port from the next machine. */
   Command.Answer get(int host, int port) {
     Hosts hosts = swarm.hosts();
     List<String> curl =

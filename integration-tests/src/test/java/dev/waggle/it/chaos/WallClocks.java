@@ -19,7 +19,7 @@ import java.util.Map;
 final class WallClocks {
   private WallClocks() {}
 
-  /** What the node of that machine must be started with. Its clock is right at first. */
+  /** Returns the environment to start a machine's node with. The initial offset is zero. */
   static Map<String, String> environment(Hosts hosts, int host) {
     if (!Files.exists(file(hosts, host))) {
       set(hosts, host, Duration.ZERO);
@@ -29,9 +29,9 @@ final class WallClocks {
         "FAKETIME_TIMESTAMP_FILE", file(hosts, host).toString(),
         "FAKETIME_CACHE_DURATION", "1",
         "FAKETIME_DONT_FAKE_MONOTONIC", "1",
-        // With that fix every timed wait of a JVM returns at once.
+        // With this workaround on, every timed wait of a JVM returns at once.
         "FAKETIME_FORCE_MONOTONIC_FIX", "0",
-        // The class archive is valid only for jars with the times that it knows.
+        // The CDS archive is valid only if the jars' modification times are unchanged.
         "NO_FAKE_STAT", "1");
   }
 
@@ -42,7 +42,7 @@ final class WallClocks {
         .strip();
   }
 
-  /** Within a second the node's clock is so far ahead of the real one. */
+  /** Sets the offset of the node's clock. It takes effect within a second. */
   static void set(Hosts hosts, int host, Duration ahead) {
     try {
       Path next = hosts.directory(host).resolve("clock.next");
@@ -53,7 +53,7 @@ final class WallClocks {
     }
   }
 
-  /** Fails unless the clocks really move: the leader must date a config by its own. */
+  /** Asserts that the offset works: a new config must get the leader's faked time. */
   static void assertObeyed(FaultSwarm swarm) {
     Duration ahead = Duration.ofMinutes(10);
     swarm.managers().forEach(host -> set(swarm.hosts(), host, ahead));
@@ -71,9 +71,7 @@ final class WallClocks {
         : Instant.EPOCH;
   }
 
-  /**
-   * Deletes the shared memory that the library leaves of each process that has not ended by itself.
-   */
+  /** Deletes the shared memory that libfaketime leaves behind for each killed process. */
   static void cleanUp() throws IOException {
     try (DirectoryStream<Path> files =
         Files.newDirectoryStream(Path.of("/dev/shm"), "{faketime_shm,sem.faketime_sem}_[0-9]*")) {

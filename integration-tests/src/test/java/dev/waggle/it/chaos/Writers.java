@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Clients at each manager that write on, whatever happens. */
+/** Clients that keep writing to each manager during faults. */
 final class Writers implements AutoCloseable {
   private final FaultSwarm swarm;
   private final SortedMap<Integer, List<ServiceWriter>> writers = new TreeMap<>();
@@ -23,16 +23,16 @@ final class Writers implements AutoCloseable {
     this.swarm = swarm;
   }
 
-  /** One at each manager; the rest as below. */
+  /** Starts one client for each manager. */
   static Writers start(FaultSwarm swarm, String story) {
     return start(swarm, story, 1);
   }
 
   /**
-   * Begins to write, and returns once something was written at each manager.
+   * Starts the clients and waits until each manager has acknowledged writes.
    *
-   * @param story begins the names of what is written; each has its own
-   * @param clients at each manager
+   * @param story the prefix of the service names; unique for each test
+   * @param clients the number of clients for each manager
    */
   static Writers start(FaultSwarm swarm, String story, int clients) {
     Writers all = new Writers(swarm);
@@ -48,7 +48,7 @@ final class Writers implements AutoCloseable {
     return all;
   }
 
-  /** Waits until so many more writes at that manager were acknowledged. */
+  /** Waits until that manager has acknowledged {@code more} further writes. */
   void awaitMore(int host, int more) {
     int enough = acknowledgedAt(host).size() + more;
     eventually("acknowledged writes at machine " + host)
@@ -71,7 +71,7 @@ final class Writers implements AutoCloseable {
         .sum();
   }
 
-  /** The writes that this manager has refused with 408 so far may be there all the same. */
+  /** Allows the writes that this manager has answered with 408 so far to have taken effect. */
   void excuseTimeouts(int host) {
     writers.getOrDefault(host, List.of()).stream()
         .flatMap(writer -> writer.refused().entrySet().stream())
@@ -83,15 +83,15 @@ final class Writers implements AutoCloseable {
     return writers.values().stream().flatMap(List::stream);
   }
 
-  /** Returns when each has the answer to its last request. */
+  /** Stops the clients and waits for their last responses. */
   @Override
   public void close() {
     all().forEach(ServiceWriter::close);
   }
 
   /**
-   * All managers know the same, each for itself: every acknowledged write, no refused one, and none
-   * twice. To be called when nobody writes any more.
+   * Asserts that every manager's own state has each acknowledged write once, and no refused write.
+   * Call it after all writers have stopped.
    */
   void assertOneTruth() {
     Map<String, String> listed = swarm.services(1);

@@ -1,3 +1,3 @@
-/** Real faults on real hosts: what is promised still holds, and the swarm comes back by itself. */
+/** Injects real faults on real hosts, and checks that guarantees hold and the swarm recovers. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.it.chaos;

@@ -9,11 +9,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** One of the machine's docker commands, pointed at a node. It runs beside the stack files. */
+/** An installed docker CLI, pointed at a node. It runs in the directory of the stack files. */
 record DockerCommand(Path program, Client client) {
   static final Path FILES = Path.of("src/test/resources/clients");
 
-  /** All on the PATH, also those that an earlier one hides. */
+  /** Returns every docker CLI on the PATH, including shadowed ones. */
   static List<DockerCommand> installed(Path socket) throws IOException {
     Set<Path> programs = new LinkedHashSet<>();
     for (String directory : System.getenv("PATH").split(File.pathSeparator)) {
@@ -25,12 +25,12 @@ record DockerCommand(Path program, Client client) {
     return programs.stream().map(found -> new DockerCommand(found, new Client(socket))).toList();
   }
 
-  /** The lines that it prints; fails unless it ends well. */
+  /** Runs the CLI, asserts success and returns its output lines. */
   List<String> run(String words) {
     return runWith("", words);
   }
 
-  /** The same with variables, written as in a shell. */
+  /** Like {@link #run}, with environment variables in shell syntax. */
   List<String> runWith(String variables, String words) {
     String line = "cd %s && set -x && %s '%s' %s".formatted(FILES, variables, program, words);
     return client.shell(line).required().lines().toList();

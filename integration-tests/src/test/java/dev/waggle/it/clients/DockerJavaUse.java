@@ -25,7 +25,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A service's life through docker-java, which names no API version and reads into fixed types. */
+/** Manages a service through docker-java, which names no API version and reads into fixed types. */
 final class DockerJavaUse implements AutoCloseable {
   private static final String NAME = "java";
 

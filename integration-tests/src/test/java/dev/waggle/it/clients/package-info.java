@@ -1,3 +1,3 @@
-/** Other people's clients, used as people use them, on one node with an engine. */
+/** Tests typical use of third-party clients against one node with an engine. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.it.clients;

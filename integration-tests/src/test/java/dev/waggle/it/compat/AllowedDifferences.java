@@ -25,7 +25,6 @@ public final class AllowedDifferences {
     WAGGLE
   }
 
-  /** One entry of the list. */
   public record Entry(Pattern step, Side side, Pattern line, String because) {}
 
   private final List<Entry> entries;
@@ -83,7 +82,7 @@ public final class AllowedDifferences {
     return entries;
   }
 
-  /** Docker's lines as {@code -}, Waggle's as {@code +}, where no entry allows them. */
+  /** Returns the differences that no entry allows: {@code -} for Docker, {@code +} for Waggle. */
   public List<String> between(String step, List<String> docker, List<String> waggle) {
     List<String> differences = new ArrayList<>();
     refused(step, Side.DOCKER, without(docker, waggle)).forEach(l -> differences.add("- " + l));
@@ -91,12 +90,12 @@ public final class AllowedDifferences {
     return differences;
   }
 
-  /** Those of the entries that allowed nothing. */
+  /** Returns the entries that never matched. */
   public List<Entry> unused() {
     return entries.stream().filter(entry -> !used.contains(entry)).toList();
   }
 
-  /** Those of the lines of one side that no entry allows. */
+  /** Returns the lines of one side that no entry allows. */
   public List<String> refused(String step, Side side, List<String> lines) {
     return lines.stream().filter(line -> !allowed(step, side, line)).toList();
   }

@@ -10,11 +10,11 @@ import java.util.List;
  */
 public record Answers(List<Answer> answers, boolean complete) {
   /**
-   * One of them.
+   * The answer to one command.
    *
-   * @param title line and command, as the script has them
-   * @param raw as the client wrote it, for people; empty in a recording
-   * @param lines what is compared
+   * @param title the line number and the command in the script
+   * @param raw the client's output, for diagnosis; empty in a recording
+   * @param lines the normalized lines that are compared
    */
   public record Answer(String title, String raw, List<String> lines) {
     public Answer {
@@ -26,7 +26,7 @@ public record Answers(List<Answer> answers, boolean complete) {
     answers = List.copyOf(answers);
   }
 
-  /** The answer to that command, if the swarm got as far. */
+  /** Returns the answer to that command. Fails if the script stopped before it. */
   public Answer answer(int index) {
     if (index >= answers.size()) {
       throw new AssertionError("this swarm did not get as far");
@@ -34,7 +34,7 @@ public record Answers(List<Answer> answers, boolean complete) {
     return answers.get(index);
   }
 
-  /** All of it, for people. */
+  /** Formats all answers for diagnosis. */
   public String text() {
     List<String> lines = new ArrayList<>();
     for (Answer answer : answers) {

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The three machines by the names that the article gives them. Who leads is chance at times, so
- * that a name may pass from one machine to another.
+ * Maps the names that {@link SeedArticle} uses to the three machines. Elections are not
+ * deterministic, so a name may move from one machine to another.
  */
 final class Cast {
   private final Swarm swarm;
@@ -36,7 +36,7 @@ final class Cast {
     return List.of(swarm1, swarm2, swarm3);
   }
 
-  /** From now on these machines go by these names. */
+  /** Assigns the names swarm1, swarm2 and swarm3 to these machines. */
   void name(int first, int second, int third) {
     swarm1 = first;
     swarm2 = second;
@@ -57,12 +57,12 @@ final class Cast {
     swarm.powerOn(host);
   }
 
-  /** Whether what runs on machines that stayed on must be left alone. */
+  /** Returns whether tasks on machines that stayed on must keep running. */
   boolean sparesTheRest() {
     return swarm.sparesTheRest();
   }
 
-  /** The machine that leads, as another one says. */
+  /** Returns the leader's machine according to the manager {@code asked}. */
   int leader(int asked) {
     Table nodes = Table.of(teller.docker(asked, "node ls").required());
     String leader = Views.row(nodes, "MANAGER STATUS", "Leader").get("HOSTNAME");
@@ -72,7 +72,7 @@ final class Cast {
         .orElseThrow(() -> new AssertionError("no machine is named " + leader));
   }
 
-  /** What runs there, as the machine's engine itself says. */
+  /** Returns the running containers that the machine's own engine lists. */
   List<String> containersOf(int host) {
     Client engine = new Client(swarm.hosts().engineSocket(host));
     return engine.docker("ps -q --no-trunc").required().lines().sorted().toList();
@@ -83,7 +83,7 @@ final class Cast {
     return Views.at(tasks, nameOf(host));
   }
 
-  /** All are ready, and the statuses of the managers are these, in alphabetical order. */
+  /** Returns whether all nodes are ready and have these manager statuses, given sorted. */
   static boolean allReady(Table nodes, String... statuses) {
     return statuses(nodes).equals(List.of(statuses))
         && nodes.column("STATUS").stream().allMatch("Ready"::equals);

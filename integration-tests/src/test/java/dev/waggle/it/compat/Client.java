@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * The stock docker command, whichever is on the PATH, pointed at one socket.
  *
- * @param patience after which a command has failed
+ * @param patience the time limit of each command
  */
 public record Client(Path socket, Duration patience) {
   private static final Duration PATIENCE = Duration.ofMinutes(3);

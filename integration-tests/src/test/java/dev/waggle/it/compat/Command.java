@@ -21,7 +21,7 @@ public record Command(List<String> line, Map<String, String> environment) {
       return exitCode == 0;
     }
 
-    /** The output of a command that must have worked. */
+    /** Asserts that the command succeeded, and returns its output. */
     public String required() {
       if (!ok()) {
         throw new AssertionError("exit " + exitCode + ": " + output + errors);

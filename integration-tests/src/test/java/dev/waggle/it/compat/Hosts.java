@@ -19,7 +19,7 @@ import org.opentest4j.TestAbortedException;
  * namespaces, made by {@code tools/hosts}. They are numbered from 1.
  */
 public final class Hosts {
-  /** Each machine has its own directory there. All other paths are shared, as on NFS. */
+  /** A path that is private to each machine. All other paths are shared, as on NFS. */
   public static final Path SRV = Path.of("/srv");
 
   private final Path script;
@@ -30,12 +30,11 @@ public final class Hosts {
   private final String enginePath;
 
   /**
-   * Machines with an engine each.
+   * Describes machines with an engine each.
    *
-   * @param prefix of the machines' names, short: names of network devices are made of it
-   * @param network the first three bytes of their addresses; with {@code fd00:55:} they have only
-   *     IPv6
-   * @param dir where their files are; short, because sockets are among them
+   * @param prefix the prefix of the machines' names; short, because device names include it
+   * @param network the first three bytes of the addresses, or {@code fd00:55:} for IPv6 only
+   * @param dir the directory for their files; short, because it holds Unix sockets
    */
   public Hosts(Path script, String prefix, String network, Path dir) {
     this(script, prefix, network, dir, true, "");
@@ -58,12 +57,12 @@ public final class Hosts {
     return new Hosts(script, prefix, network, dir, true, sbin + ":" + sbin.resolveSibling("bin"));
   }
 
-  /** Machines without engines, which are there at once; the rest as with the constructor. */
+  /** Like the constructor, but for machines without engines, which start at once. */
   public static Hosts bare(Path script, String prefix, String network, Path dir) {
     return new Hosts(script, prefix, network, dir, false, "");
   }
 
-  /** Skips the test, saying why, where there can be no machines. */
+  /** Skips the test, with the reason, unless it runs as root and has the required programs. */
   public static void assumePossible() throws IOException {
     assumeTrue(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "needs root");
     assumeInstalled(
@@ -86,7 +85,7 @@ public final class Hosts {
     }
   }
 
-  /** For a proof that was asked for by name: it fails where another test is skipped. */
+  /** Checks the prerequisites of an explicitly requested test: fails instead of skipping. */
   public static void require(String... programs) throws IOException {
     try {
       assumePossible();
@@ -105,12 +104,12 @@ public final class Hosts {
     return engines;
   }
 
-  /** Creates and starts so many machines. */
+  /** Creates and starts {@code count} machines. */
   public void up(int count) {
     if (!HostsLock.take(lock())) {
       throw new AssertionError("another test run uses the hosts " + prefix + ": wait for its end");
     }
-    tool("down"); // what a run that was killed has left
+    tool("down"); // cleans up after a killed run
     if (engines) {
       tool("up", String.valueOf(count));
       tool("image");
@@ -120,8 +119,8 @@ public final class Hosts {
   }
 
   /**
-   * Makes machines that have {@link #traffic}, also as an image of that name, and one more without
-   * an engine. That one is the nameserver of all.
+   * Creates machines that have {@link #traffic} as a program and as an image. Adds one machine
+   * without an engine, which is the nameserver for all.
    */
   public void upWithOutside(int count) throws IOException {
     up(count);
@@ -149,7 +148,7 @@ public final class Hosts {
     return network + (network.endsWith(":") ? ":" : ".") + host;
   }
 
-  /** {@code ADDR:PORT} */
+  /** Returns {@code ADDR:PORT}. */
   public String address(int host, int port) {
     return new HostAndPort(address(host), String.valueOf(port)).toString();
   }
@@ -158,7 +157,7 @@ public final class Hosts {
     return dir.resolve(name(host));
   }
 
-  /** Where a test finds what that machine sees as {@link #SRV}. It outlasts a power cut. */
+  /** Returns the directory that the machine sees as {@link #SRV}. It survives a power cut. */
   public Path srv(int host) {
     return directory(host).resolve("srv");
   }
@@ -167,17 +166,17 @@ public final class Hosts {
     return directory(host).resolve("docker.sock");
   }
 
-  /** Every process of that machine ends without notice, and its cable is out. */
+  /** Kills every process of the machine and disconnects it from the network. */
   void powerOff(int host) {
     tool("poweroff", name(host));
   }
 
-  /** The machine starts, with its engine and nothing else. */
+  /** Starts the machine and its engine, but no node. */
   public void powerOn(int host) {
     tool("poweron", name(host));
   }
 
-  /** The kernel of a machine that is off forgets its devices, routes and rules. */
+  /** Clears the network devices, routes and rules of a machine that is off, like a reboot. */
   public void wipe(int host) {
     tool("wipe", name(host));
   }
@@ -187,12 +186,12 @@ public final class Hosts {
     tool("engine", name(host));
   }
 
-  /** Until its next start, an engine that is away refuses connections. */
+  /** Makes the socket of a stopped engine refuse connections until the engine starts again. */
   public void releaseEngineSocket(int host) {
     tool("release", name(host));
   }
 
-  /** Pulls its cable; what runs there goes on. */
+  /** Disconnects the machine from the network. Its processes keep running. */
   public void unplug(int host) {
     tool("unplug", name(host));
   }
@@ -201,7 +200,7 @@ public final class Hosts {
     tool("plug", name(host));
   }
 
-  /** Nothing passes between the two any more, either way; both reach all others. */
+  /** Drops all packets between two machines. Both still reach all others. */
   public void cut(int one, int other) {
     tool("cut", name(one), name(other));
   }
@@ -210,7 +209,7 @@ public final class Hosts {
     tool("mend", name(one), name(other));
   }
 
-  /** Nothing that the one sends reaches the other. */
+  /** Drops all packets from one machine to another. */
   public void cutOneWay(int from, int to) {
     tool("cut1", name(from), name(to));
   }
@@ -220,7 +219,7 @@ public final class Hosts {
   }
 
   /**
-   * Gives it a bad cable.
+   * Degrades the machine's network link.
    *
    * @param how such as {@code loss=20}; see {@code tools/hosts}
    */
@@ -228,37 +227,35 @@ public final class Hosts {
     tool(Stream.concat(Stream.of("impair", name(host)), how.stream()).toArray(String[]::new));
   }
 
-  /** Gives it a good cable again. */
+  /** Undoes {@link #impair}. */
   public void repair(int host) {
     tool("heal", name(host));
   }
 
-  /**
-   * Mounts a disk of that machine's own there, which loses in a {@link #blackout} what one does.
-   */
+  /** Mounts a private disk at the directory. It loses unsynced writes in a {@link #blackout}. */
   public void addDisk(int host, Path directory) {
     tool("disk", name(host), directory.toString());
   }
 
   /**
-   * All machines lose power in one moment, and start again with their engines and nothing else.
-   * Their disks have lost what the kernel had not yet written.
+   * Cuts the power of all machines at once, then starts them with their engines but no nodes. Their
+   * disks lose the data that the kernel had not yet written.
    */
   public void blackout() {
     tool("blackout");
   }
 
-  /** The same, and their kernels forget as after {@link #wipe}. */
+  /** Like {@link #blackout}, with a {@link #wipe} of each machine. */
   public void blackoutAndWipe() {
     tool("blackout", "--wipe");
   }
 
-  /** A command line that runs the given one beside the machines, where no fault ends it. */
+  /** Wraps a command so that it runs outside the machines, where no fault kills it. */
   public List<String> outside(List<String> command) {
     return Stream.concat(Stream.of(script.toString(), "outside"), command.stream()).toList();
   }
 
-  /** A command line that runs the given one on that machine. */
+  /** Wraps a command so that it runs on the machine. */
   public List<String> on(int host, List<String> command) {
     List<String> line = new ArrayList<>(List.of(script.toString(), "run", name(host)));
     line.addAll(command);

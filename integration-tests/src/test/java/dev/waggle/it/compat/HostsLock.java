@@ -11,8 +11,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps a set of hosts for one JVM. The names of network namespaces are the whole machine's, so two
- * test runs would power off each other's hosts. The lock ends with its process.
+ * Reserves a set of hosts for one JVM. The names of network namespaces are global, so two test runs
+ * would power off each other's hosts. The lock ends with its process.
  */
 final class HostsLock {
   private static final Map<Path, FileChannel> HELD = new HashMap<>();
@@ -41,7 +41,7 @@ final class HostsLock {
     }
   }
 
-  /** Only after {@link #take} has succeeded. */
+  /** Releases the lock. Call it only after {@link #take} has succeeded. */
   static synchronized void release(Path file) {
     try {
       HELD.remove(file).close();

@@ -3,9 +3,8 @@ package dev.waggle.it.compat;
 import java.util.List;
 
 /**
- * One of two managers is powered off. Every command is refused in one set of words and within
- * seconds, what runs goes on, nothing is accepted; when the machine is on again all is well by
- * itself.
+ * Powers off one of two managers. Every command must fail within seconds with the same message, and
+ * containers must keep running. The swarm must recover when the machine is on again.
  */
 final class LostMajority {
   private static final String NO_LEADER = "The swarm does not have a leader.";
@@ -20,7 +19,7 @@ final class LostMajority {
     this.tasks = new Tasks(teller);
   }
 
-  /** Five tasks of helloworld run on two machines, swarm1 leads. */
+  /** Runs the scenario. Expects five helloworld tasks on two machines, and swarm1 as leader. */
   void play() {
     Table before = tasks.shown(cast.swarm2());
     long lost = cast.statesAt(before, cast.swarm1()).count();
@@ -64,7 +63,7 @@ final class LostMajority {
     teller.tellSoon("without a leader: " + what, cast.swarm2(), words);
   }
 
-  /** What ran on the machine has ended with it, and is replaced. */
+  /** Waits until the swarm has recovered and has replaced the tasks of the lost machine. */
   private void allIsWell(long lost) {
     teller.awaitTable(
         "a leader again",

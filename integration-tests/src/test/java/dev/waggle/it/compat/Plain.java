@@ -6,14 +6,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Text without what is different in each swarm: machines go by the article's names, ids and tokens
- * by the order in which they appear.
+ * Normalizes output for comparison. Machines get the names of {@link SeedArticle}, and ids and
+ * tokens are numbered in order of appearance.
  */
 final class Plain {
   private static final Pattern TOKEN = Pattern.compile("SWMTKN-1-[0-9a-z]{50}-[0-9a-z]{25}");
   private static final Pattern ID = Pattern.compile("\\b[0-9a-z]{25}\\b");
 
-  /** One in fifty has no digit: that is one where a table has its ids, and a word elsewhere. */
+  /** One id in fifty has no digit. Twelve letters count as an id only in the first column. */
   private static final Pattern SHORT_ID =
       Pattern.compile("\\b(?=[a-z]*\\d)[0-9a-z]{12}\\b|(?m:^)[a-z]{12}(?= {2}| \\|)");
 

@@ -12,10 +12,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A real swarm's answers to a script or the article, kept as a file: whose they are in the first
- * line, then each command as {@code === title} and the lines that are compared.
+ * A file with Docker's answers to a script or to {@link SeedArticle}. The first line is {@code of}.
+ * Each command follows as {@code === title} and the lines to compare.
  *
- * @param of the seed, if there is one, and the {@link #versions}
+ * @param of the random seed, if any, and the {@link #versions}
  */
 public record Recording(String of, Answers answers) {
   private static final String TITLE = "=== ";
@@ -36,10 +36,7 @@ public record Recording(String of, Answers answers) {
     return version.group(1);
   }
 
-  /**
-   * The recorded answers. Skips the test if they are of other versions or another seed, which
-   * answer otherwise.
-   */
+  /** Reads the answers. Skips the test if they were recorded with other versions or seed. */
   public static Answers read(Path file, String of) throws IOException {
     Recording recording = parse(Files.readString(file));
     assumeTrue(

@@ -8,11 +8,11 @@ import java.util.Map;
 /**
  * "Setting up your own Docker swarm", an article of 2016: three machines, a service that is scaled,
  * a machine that is powered off, one that is drained. Every command of it is here, in its order,
- * with a few questions and mistakes more.
+ * with a few more queries and invalid commands.
  *
- * <p>Differences from the article: the machines have no way out, so the service pings itself; the
- * leader of a swarm of two comes back as leader or not, as it happens, so that swarm2 is from then
- * on whichever machine leads when the article says so.
+ * <p>Differences from the article: the machines have no internet access, so the service pings
+ * itself; either manager may win the election after a restart, so swarm2 then names whichever
+ * machine leads.
  */
 final class SeedArticle {
   private static final String CREATE =
@@ -30,7 +30,7 @@ final class SeedArticle {
     this.countsLost = swarm.countsLostTasks();
   }
 
-  /** Plays it on machines that are up and in no swarm. */
+  /** Runs the article on machines that are up and in no swarm. */
   void play() {
     initializeSwarm();
     createService();
@@ -56,7 +56,7 @@ final class SeedArticle {
     teller.tell("no service yet", cast.swarm2(), "service ls");
   }
 
-  /** Does what the printed command says, on the machine that is to join. */
+  /** Runs the command that {@code swarm join-token} prints on the joining machine. */
   private void join(String title, int asked, int joining) {
     Command.Answer told = teller.tell(title + ": token", asked, "swarm join-token manager");
     String command =
@@ -204,7 +204,7 @@ final class SeedArticle {
     teller.shell("ten each of three", cast.swarm3(), distribution());
   }
 
-  /** The article's own; a machine that is shown by another name may sort elsewhere. */
+  /** Returns the article's task count command, without the names, whose order may vary. */
   private String distribution() {
     String names = cast.all().stream().map(cast::nameOf).collect(joining("|"));
     return "docker service ps -f desired-state=running helloworld | grep -E '"

@@ -14,9 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
 /**
- * A story, played on a swarm of Waggle. Every answer is compared with Docker's: a recorded one, or
- * that of a real swarm which plays at the same time. Each way to play skips the test, saying why,
- * where there can be no machines.
+ * Runs a scenario on Waggle and compares every answer with Docker's, either from a recording or
+ * from a Docker swarm that runs at the same time. Skips the test if {@link Hosts} cannot run.
  */
 final class SideBySide {
   private final int machines;
@@ -28,9 +27,9 @@ final class SideBySide {
   private Answers docker = new Answers(List.of(), false);
 
   /**
-   * A story for so many machines.
+   * Prepares a scenario for this number of machines.
    *
-   * @param kept a directory for what both wrote and the logs of all nodes
+   * @param kept the directory for both transcripts and the logs of all nodes
    */
   SideBySide(
       int machines, Path kept, AllowedDifferences allowed, BiConsumer<Swarm, Transcript> story) {
@@ -40,7 +39,7 @@ final class SideBySide {
     this.story = story;
   }
 
-  /** Plays it on Docker only, and keeps the answers. */
+  /** Runs the scenario on Docker only, and saves the answers. */
   void record(Path recording) throws Exception {
     new Recording(Recording.versions(), onDocker()).write(recording);
   }
@@ -97,7 +96,7 @@ final class SideBySide {
     }
   }
 
-  /** Fails with what kept Waggle from playing the story to its end. */
+  /** Asserts that Waggle ran the scenario to its end. */
   void requireEnd() {
     assertThat(waggleEnds).succeedsWithin(Duration.ZERO);
   }

@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Runs commands on the machines of one swarm and writes down what they answer. */
+/** Runs commands on the machines of one swarm and records their output. */
 final class Storyteller {
-  /** Docker itself takes under a minute for the slowest of what is awaited. */
+  /** The slowest awaited step takes Docker less than a minute. */
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
-  /** Refusals take seconds. */
+  /** The timeout of a command that must be refused, which takes only seconds. */
   private static final Duration SOON = Duration.ofMinutes(1);
 
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -28,7 +28,7 @@ final class Storyteller {
     this.transcript = transcript;
   }
 
-  /** From now on these machines are written down as swarm1, swarm2 and so on, in that order. */
+  /** From now on these machines are recorded as swarm1, swarm2 and so on, in that order. */
   void nameMachines(List<Integer> machines) {
     Map<String, String> names = new HashMap<>();
     for (int host : machines) {
@@ -43,7 +43,7 @@ final class Storyteller {
     return new Client(swarm.socket(host)).docker(words);
   }
 
-  /** Runs a docker command and writes down every line of its answer. */
+  /** Runs a docker command and records every line of its answer. */
   Command.Answer tell(String title, int host, String words) {
     return tell(title, host, words, Views.TEXT);
   }
@@ -58,12 +58,12 @@ final class Storyteller {
     write(title, "docker " + words, client.within(SOON).docker(words), Views.TEXT);
   }
 
-  /** Runs a line of a shell and writes down every line of its answer. */
+  /** Runs a shell command and records every line of its answer. */
   void shell(String title, int host, String line) {
     write(title, line, new Client(swarm.socket(host)).shell(line), Views.TEXT);
   }
 
-  /** Repeats a docker command until its table is as it should be, and writes that answer down. */
+  /** Repeats a docker command until its table matches, and records that answer. */
   void await(String title, int host, String words, View view, Predicate<Table> wanted) {
     write(title, "docker " + words, awaitTable(title, host, words, wanted), view);
   }
@@ -85,7 +85,7 @@ final class Storyteller {
     note(what, true);
   }
 
-  /** Writes down what no command says. */
+  /** Records an observation that is not the output of a command. */
   void note(String title, boolean holds) {
     Command.Answer none = new Command.Answer(0, "", "", Duration.ZERO);
     transcript.add(title, "(seen on the machines)", none, List.of(String.valueOf(holds)));

@@ -27,23 +27,23 @@ public interface Swarm {
     }
   }
 
-  /** Whether {@code service ls} counts what ran on a machine that is Down. */
+  /** Whether {@code service ls} counts the tasks of a machine that is Down. */
   default boolean countsLostTasks() {
     return false;
   }
 
   /**
-   * Whether it leaves alone what runs on a machine that stayed on. Docker moves it, too, if it is
-   * slow to hear from the machine after a time without a leader.
+   * Returns whether tasks keep running on a machine that stayed on. Docker reschedules them if the
+   * machine's heartbeat is late after a period without a leader.
    */
   default boolean sparesTheRest() {
     return true;
   }
 
-  /** Ends what was started; to be called also if only a part was. */
+  /** Stops the machines. Call it also after a failed start. */
   void stop();
 
-  /** Docker's own: the engine is the node. */
+  /** Docker's own swarm mode, where the engine is the node. */
   record OfDocker(Hosts hosts) implements Swarm {
     @Override
     public Path socket(int host) {

@@ -3,9 +3,9 @@ package dev.waggle.it.compat;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** Two swarms that are compared, and what others are made of. */
+/** A pair of swarms to compare, Docker's and Waggle's, and factories for other test swarms. */
 public final class Swarms {
-  /** For the article, and for the scripts: they are played at the same time. */
+  /** Each suite has its own hosts and networks, because the suites run at the same time. */
   public static final Swarms OF_ARTICLE = new Swarms("dckr", "10.59.0", "wggl", "10.58.0");
 
   public static final Swarms OF_SCRIPTS = new Swarms("dcks", "10.53.0", "wggs", "10.52.0");
@@ -37,12 +37,12 @@ public final class Swarms {
     return ofWaggle(hosts(waggle, waggleNetwork));
   }
 
-  /** The same beside this engine. */
+  /** Returns the Waggle swarm on hosts with this engine. */
   public Swarm ofWaggle(Path dockerd) {
     return ofWaggle(hosts(waggle, waggleNetwork).with(dockerd));
   }
 
-  /** Nodes of what was built, on these machines. */
+  /** Returns a swarm of the current build on these machines. */
   public static WaggleSwarm ofWaggle(Hosts hosts) {
     return new WaggleSwarm(hosts, present());
   }
@@ -62,12 +62,12 @@ public final class Swarms {
     return property("waggle.released.commit");
   }
 
-  /** Machines of their own name and network, with an engine each. */
+  /** Returns machines with this name prefix and network, and an engine each. */
   public static Hosts hosts(String prefix, String network) {
     return new Hosts(TOOL, prefix, network, TEMP.resolve(prefix));
   }
 
-  /** The same without engines. */
+  /** Like {@link #hosts}, without engines. */
   public static Hosts bareHosts(String prefix, String network) {
     return Hosts.bare(TOOL, prefix, network, TEMP.resolve(prefix));
   }

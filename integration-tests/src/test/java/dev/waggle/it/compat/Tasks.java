@@ -16,7 +16,7 @@ final class Tasks {
     return Table.of(teller.docker(asked, ALL).required());
   }
 
-  /** So many run, and every other one is history. */
+  /** Returns whether exactly {@code count} tasks run and all others are shut down or replaced. */
   static boolean allRun(Table tasks, int count) {
     return Views.running(tasks).values().stream().mapToLong(Long::longValue).sum() == count
         && tasks.rows().stream().filter(row -> !Views.isOld(row)).count() == count;
@@ -36,8 +36,8 @@ final class Tasks {
   }
 
   /**
-   * Docker counts tasks of a machine that is off as what they were last seen as. How many it had is
-   * a tie, so that the number is not compared but the swarm's rule.
+   * Records whether REPLICAS follows this swarm's rule: Docker still counts the tasks of a machine
+   * that is off. The number itself depends on scheduling ties, so it is not compared.
    */
   void tellReplicas(String title, int asked, String lost, int wanted, boolean countsLost) {
     long atLost = Views.at(shown(asked), lost).filter(s -> s.startsWith("Running")).count();

@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What a swarm answered, step by step, in words that can be compared with another swarm's. */
+/** A swarm's answers, step by step, normalized for comparison with another swarm's. */
 final class Transcript {
   /**
    * One step.
    *
-   * @param raw as the client wrote it, for people
-   * @param took for people, too: times are not compared
-   * @param lines what is compared
+   * @param raw the client's output, for diagnosis
+   * @param took the duration, which is not compared
+   * @param lines the normalized lines that are compared
    */
   record Step(String title, String command, String raw, Duration took, List<String> lines) {}
 
@@ -42,7 +42,7 @@ final class Transcript {
     return step;
   }
 
-  /** All of it, for people. */
+  /** Formats all steps for diagnosis. */
   String text() {
     StringBuilder text = new StringBuilder();
     for (Step step : steps.values()) {

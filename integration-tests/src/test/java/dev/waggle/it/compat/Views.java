@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What of an answer is compared: everything, except where two swarms may rightly differ. Which
- * machine gets which slot is a tie that each breaks as it likes.
+ * The {@link View}s. They compare everything except where two swarms may rightly differ, such as
+ * which machine gets which slot.
  */
 final class Views {
   private static final Collector<CharSequence, ?, String> LINES = Collectors.joining("\n");
@@ -34,10 +34,10 @@ final class Views {
   static final View NODES = Views::nodes;
   static final View TASKS = Views::tasks;
 
-  /** Each task for itself: which slot had which history before is a tie. */
+  /** Compares tasks one by one, because the history of a given slot is not deterministic. */
   static final View SINGLE_TASKS = Views::singleTasks;
 
-  /** As TASKS, but without where each task is. */
+  /** Like {@link #TASKS}, without each task's node. */
   static final View TASKS_ANYWHERE =
       (answer, plain) ->
           tasks(answer, plain).stream()
@@ -70,7 +70,7 @@ final class Views {
         .toList();
   }
 
-  /** How the bar goes forward is a matter of moments; what it says at the end is not. */
+  /** Drops the intermediate progress lines, which depend on timing. */
   private static List<String> progress(Command.Answer answer, UnaryOperator<String> plain) {
     List<String> lines = new ArrayList<>();
     for (String line : lines(answer, plain)) {
@@ -162,12 +162,12 @@ final class Views {
     return line.replaceAll("helloworld\\.\\d+", "helloworld.<slot>");
   }
 
-  /** A task that is to end, or has ended. */
+  /** Returns whether the task was replaced, or its desired state is Shutdown. */
   static boolean isOld(Map<String, String> row) {
     return cell(row, "NAME").startsWith("\\_") || cell(row, "DESIRED STATE").equals("Shutdown");
   }
 
-  /** How many tasks run, and are to, by machine. */
+  /** Counts by machine the tasks whose current and desired states are Running. */
   static Map<String, Long> running(Table tasks) {
     return tasks.rows().stream()
         .filter(row -> cell(row, "DESIRED STATE").equals("Running"))
@@ -182,7 +182,7 @@ final class Views {
         .map(row -> cell(row, "CURRENT STATE"));
   }
 
-  /** The one row that has that cell. */
+  /** Returns the first row with this value in this column. */
   static Map<String, String> row(Table table, String title, String wanted) {
     return table.rows().stream()
         .filter(row -> cell(row, title).equals(wanted))

@@ -2,10 +2,5 @@ package dev.waggle.it.compat;
 
 import java.nio.file.Path;
 
-/**
- * What a node of Waggle is run from.
- *
- * @param script {@code bin/waggle}
- * @param node the built node that it is to run
- */
+/** A build of Waggle: its {@code bin/waggle} script and the node directory that it runs. */
 public record WaggleBuild(Path script, Path node) {}

@@ -15,11 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 
 /**
- * A node of Waggle on each machine, in the foreground as a service unit would run it: beside the
- * engine, or, where there is none, with tasks that are processes.
+ * Runs a Waggle node on each machine in the foreground, as a systemd unit would. On machines
+ * without an engine the node uses the process runtime.
  */
 public final class WaggleSwarm implements Swarm {
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final Duration START = Duration.ofMinutes(5);
 
   private final Hosts hosts;
@@ -28,20 +28,18 @@ public final class WaggleSwarm implements Swarm {
   private final Map<Integer, Process> processes = new TreeMap<>();
   private IntFunction<Map<String, String>> preparation = host -> Map.of();
 
-  /**
-   * @param first what all machines run at first
-   */
+  /** Creates a swarm whose machines all start with the build {@code first}. */
   public WaggleSwarm(Hosts hosts, WaggleBuild first) {
     this.hosts = hosts;
     this.first = first;
   }
 
-  /** From its next start on the node of that machine is of this build. */
+  /** Sets the build that the machine's node uses from its next start. */
   public void install(int host, WaggleBuild build) {
     replaced.put(host, build);
   }
 
-  /** This runs before each start of a node, and returns what to add to its environment. */
+  /** Sets a hook that runs before each node start and returns extra environment variables. */
   public void beforeLaunch(IntFunction<Map<String, String>> preparation) {
     this.preparation = preparation;
   }
@@ -60,7 +58,7 @@ public final class WaggleSwarm implements Swarm {
     return hosts.directory(host).resolve("w");
   }
 
-  /** What the node has printed, in all its runs. */
+  /** Returns the file with the node's output of all its runs. */
   public Path log(int host) {
     return hosts.directory(host).resolve("node.log");
   }
@@ -129,7 +127,7 @@ public final class WaggleSwarm implements Swarm {
     }
   }
 
-  /** The docker command costs CPU time that the starting node needs. */
+  /** Checks for the socket first: the docker CLI takes CPU time from the starting node. */
   private boolean answers(int host) {
     return Files.exists(socket(host)) && new Client(socket(host)).docker("version").ok();
   }
@@ -145,14 +143,14 @@ public final class WaggleSwarm implements Swarm {
         .pid();
   }
 
-  /** Sends a signal to the node of a machine; to its tasks it does not. */
+  /** Sends a signal to a machine's node, but not to its tasks. */
   public void signal(int host, String name) {
     signal(name, processes.get(host));
   }
 
   /** Stops the node of a machine by that signal and returns once it has ended. */
   public void end(int host, String signal) {
-    // The tool waits for the node as its child, and may end before it.
+    // The node is a child of tools/hosts, which may exit before the node does.
     List<ProcessHandle> node = processes.get(host).children().toList();
     signal(host, signal);
     awaitEnd(processes.get(host));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** Links, sessions and roles. The last scene leaves anna signed in. */
+/** Tests sign-in links, sessions and roles. The last test leaves the user anna signed in. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class AccessScenes {
   private static final String OWN = "/waggle/v1/console/session";
@@ -90,7 +90,7 @@ abstract class AccessScenes {
   @Order(4)
   void nor_can_a_viewer_change_something_without_the_page() throws Exception {
     String before = shop.spec("web").toString();
-    // At a follower too, which forwards in the person's name.
+    // At a follower too, which forwards on behalf of the user.
     for (int node : List.of(1, 2)) {
       Curl viewer = new Curl(shop.swarm.link(node, "vera", "viewer"));
 
@@ -182,7 +182,7 @@ abstract class AccessScenes {
     browser.visit("services");
   }
 
-  /** A program that has opened a link. Java does not resolve the names below localhost. */
+  /** An HTTP client signed in by a link. Uses 127.0.0.1: Java cannot resolve *.localhost. */
   private static final class Curl {
     private final HttpClient client =
         HttpClient.newBuilder()

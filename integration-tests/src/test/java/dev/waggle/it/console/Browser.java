@@ -26,16 +26,16 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** A browser in a person's hands. It finds controls by their names, and counts the clicks. */
+/** Drives a browser as a user would. It finds controls by their names, and counts the clicks. */
 final class Browser implements AutoCloseable {
-  /** Kept: a logger that nobody holds forgets its level. It warns of DevTools, which are unused. */
+  /** Held so that its level survives GC. The level mutes warnings about unused DevTools. */
   private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
   private static final boolean FIREFOX = "firefox".equals(System.getProperty("waggle.browser"));
   static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final int MOST_TABS = 150;
 
-  /** The visible control of that name that is switched on; in an open dialog if there is one. */
+  /** Finds the visible, enabled control of that name, within the open dialog if there is one. */
   private static final String CONTROL =
       """
       const name = (e) => (e.getAttribute('aria-label') ?? e.innerText).trim().replace(/\\s+/g, ' ');
@@ -77,7 +77,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** Waits for what the page does by itself; an element may be redrawn meanwhile. */
+  /** Waits for the page to update. Ignores errors from elements that are redrawn meanwhile. */
   static ConditionFactory soon(String what) {
     return await(what)
         .atMost(PATIENCE)
@@ -123,18 +123,18 @@ final class Browser implements AutoCloseable {
     clicks++;
   }
 
-  /** Types at the focus. */
+  /** Types into the focused element. */
   void press(CharSequence... keys) {
     new Actions(driver).sendKeys(keys).perform();
   }
 
-  /** Replaces what the field with the focus holds. */
+  /** Types over the content of the focused field. */
   void typeOver(String text) {
     new Actions(driver).keyDown(Keys.CONTROL).sendKeys("a").keyUp(Keys.CONTROL).perform();
     press(text);
   }
 
-  /** Pastes over what the field with the focus holds. */
+  /** Pastes over the content of the focused field. */
   void paste(String text) {
     run("document.activeElement.select()");
     run("document.execCommand('insertText', false, arguments[0])", text);
@@ -164,7 +164,7 @@ final class Browser implements AutoCloseable {
     clicks++;
   }
 
-  /** What a person reads in all elements that match. */
+  /** Returns the visible text of all matching elements. */
   String text(String selector) {
     return String.valueOf(
         run(
@@ -221,7 +221,7 @@ final class Browser implements AutoCloseable {
     }
   }
 
-  /** The texts that are cut off, at the least width of each layout. */
+  /** The texts that are cut off, at the minimum width of each layout. */
   List<String> clipped() {
     List<String> found = new ArrayList<>();
     for (int width : List.of(320, 700, 960, 1240, 1280)) {

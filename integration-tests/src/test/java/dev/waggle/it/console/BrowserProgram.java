@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** What WebDriver leaves to each browser. */
+/** The browser-specific operations that WebDriver does not cover. */
 interface BrowserProgram extends AutoCloseable {
   RemoteWebDriver driver();
 
-  /** The colour schemes that it can change between. */
+  /** Returns the colour schemes that the browser can emulate. */
   List<String> schemes();
 
   void emulate(String scheme, int width);

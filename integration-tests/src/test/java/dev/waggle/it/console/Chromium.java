@@ -63,7 +63,7 @@ final class Chromium implements BrowserProgram {
             "features",
             List.of(
                 Map.of("name", "prefers-color-scheme", "value", scheme),
-                // A colour that is fading has no contrast to judge.
+                // Contrast cannot be measured during a transition.
                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",

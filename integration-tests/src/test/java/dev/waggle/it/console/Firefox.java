@@ -15,7 +15,7 @@ import org.openqa.selenium.remote.RemoteWebDriver;
 
 /** Firefox through geckodriver, for {@code make suite NAME=firefox}. */
 final class Firefox implements BrowserProgram {
-  /** All that would call a server in the background. */
+  /** The preferences that would make Firefox contact a server in the background. */
   private static final List<String> SWITCHED_OFF =
       List.of(
           "app.normandy.enabled",
@@ -68,7 +68,7 @@ final class Firefox implements BrowserProgram {
     Map<String, Object> preferences = new HashMap<>();
     SWITCHED_OFF.forEach(name -> preferences.put(name, false));
     preferences.put("services.settings.server", "data:,#remote-settings-dummy/v1");
-    // Whatever is left finds no server: only names below localhost need no lookup.
+    // Blocks any other background request. Names under localhost need no DNS.
     preferences.put("network.dns.disabled", true);
     preferences.put("network.proxy.type", 0);
     preferences.put("ui.prefersReducedMotion", 1);
@@ -97,7 +97,7 @@ final class Firefox implements BrowserProgram {
     driver.manage().window().setSize(new Dimension(width, 900));
   }
 
-  /** It prints uncaught errors, but no violations of the policy. */
+  /** Firefox prints uncaught errors, but not Content-Security-Policy violations. */
   @Override
   public List<String> errors() {
     List<String> lines = new ArrayList<>();

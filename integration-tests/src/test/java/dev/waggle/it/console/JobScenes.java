@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
-/** The ten jobs, each from the overview. A name typed into the search, and Enter, is one click. */
+/** Tests an operator's main tasks, each from the overview. A search counts as one click. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 abstract class JobScenes {
   private static final String IMAGE = "/TaskTemplate/ContainerSpec/Image";
@@ -241,7 +241,7 @@ abstract class JobScenes {
 
       assertThat(browser.clicks()).isEqualTo(2);
       browser.shows("#band-past");
-      browser.open(browser.address()); // as somebody who is sent the address
+      browser.open(browser.address()); // like a user who opens a shared link
       browser.shows("#band-past");
       browser.shows("#map", "api");
       assertThat(browser.text("#map")).doesNotContain("later");

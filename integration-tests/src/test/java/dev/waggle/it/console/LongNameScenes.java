@@ -53,7 +53,7 @@ abstract class LongNameScenes {
     }
   }
 
-  /** No task is placed, so no port of this machine is opened. */
+  /** Creates the objects. No task can be scheduled, so no port of this machine is opened. */
   private void deploy() {
     create("networks", "\"Driver\":\"overlay\",\"Attachable\":true,\"Internal\":true");
     create("secrets", "\"Data\":\"eA==\"");

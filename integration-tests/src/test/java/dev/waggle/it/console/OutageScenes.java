@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The page tells what is wrong with the managers, and recovers without a reload. */
+/** Tests that the page reports manager outages, and recovers without a reload. */
 abstract class OutageScenes {
   private final Shop shop;
   private final Browser browser;

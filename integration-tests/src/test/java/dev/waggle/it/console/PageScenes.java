@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each page and state for axe-core, users' texts, and a large service. */
+/** Tests each page's accessibility, the escaping of user text, and a large service. */
 abstract class PageScenes {
   private static final String MARKUP = "<img src=x onerror=alert(1)><b>\"it's\"</b>&amp;";
 
@@ -150,7 +150,8 @@ abstract class PageScenes {
 
       browser.run(WATCH_ROWS);
       int tasks = 10_000;
-      // On a busy machine the managers may lose their leader, and the band for that moves the page.
+      // On a busy machine the managers may lose their leader, and the warning banner moves the
+      // page.
       do {
         assertThat(tasks).as("tries with a band").isLessThan(10_500);
         browser.lacks("[id^=band-]");

@@ -43,7 +43,7 @@ abstract class PolicyScenes {
       browser.visit("services/prices");
       browser.click("Run now");
       browser.shows("#plan");
-      browser.shows("#confirm", "Start 2 tasks"); // that of cart, too
+      browser.shows("#confirm", "Start 2 tasks"); // includes the task of cart
       browser.assertAccessible("policy-plan");
       browser.clickAt("#confirm:not([aria-disabled=true])");
       browser.shows(".policy", "Next run", "03:15 UTC", "completed");

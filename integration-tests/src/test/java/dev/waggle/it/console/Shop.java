@@ -18,7 +18,7 @@ final class Shop implements AutoCloseable {
   final UpSwarm swarm = new UpSwarm();
   final Browser browser;
 
-  /** The link with which {@code bin/waggle up} ended; unused. */
+  /** The sign-in link that {@code bin/waggle up} printed, not yet opened. */
   final String firstLink;
 
   Shop() throws IOException {
@@ -59,7 +59,7 @@ final class Shop implements AutoCloseable {
     create(
         "web", "web:2.1", 3, "while :; do echo 'GET /cart 200'; sleep 5; done", "", reserving(256));
     create("api", "api:9", 4, "exec sleep 3600", "", reserving(128));
-    // Plain processes take no secrets, so this one has no task.
+    // The process runtime does not support secrets, so db has no task.
     create(
         "db",
         "postgres:17",
@@ -107,8 +107,8 @@ final class Shop implements AutoCloseable {
   }
 
   /**
-   * @param container more members of the container's spec, each behind a comma
-   * @param task the same for the task's
+   * Creates a service. {@code container} and {@code task} are extra JSON members of those specs,
+   * each with a leading comma.
    */
   void create(
       String name, String image, int replicas, String script, String container, String task) {

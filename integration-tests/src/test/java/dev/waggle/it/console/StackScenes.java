@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** The life of a stack, with a password in each place where people put one. */
+/** Tests a stack's lifecycle, with a password in each place where people put one. */
 abstract class StackScenes {
-  /** How each password begins, also in base64. */
+  /** The prefix of each password, plain and in base64. */
   private static final String[] PLANTED = {"swordfish", "c3dvcmRmaXNo"};
 
   private static final String MARKUP = "<img src=x><b>new</b>";
@@ -27,7 +27,7 @@ abstract class StackScenes {
             PLAIN: swordfish-plain
       """;
 
-  /** Plain processes take no secrets, so db has no task. */
+  /** The process runtime does not support secrets, so db has no task. */
   private static final String SECOND =
       FIRST
           + """
@@ -167,7 +167,7 @@ abstract class StackScenes {
     browser.click("Cancel");
   }
 
-  /** The command would start a JVM for its link. */
+  /** Gets the link from the API, because {@code waggle console} would start a JVM. */
   private void signIn(String name, String role) {
     String grant = "{\"Name\":\"%s\",\"Role\":\"%s\"}".formatted(name, role);
     browser.open(shop.swarm.send("POST", "/waggle/v1/console/links", grant).path("Link").asText());
@@ -184,7 +184,7 @@ abstract class StackScenes {
     return String.valueOf(browser.run("return document.querySelector('#source').value"));
   }
 
-  /** Status and body, for the browser's session. */
+  /** Returns the status and body of a GET in the browser's session. */
   private String answer(String path) {
     return String.valueOf(
         browser.run(

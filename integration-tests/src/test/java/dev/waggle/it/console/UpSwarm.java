@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 final class UpSwarm implements AutoCloseable {
   static final List<Integer> NODES = List.of(1, 2, 3);
 
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final Duration PATIENCE = Duration.ofMinutes(8);
 
   private static final Path SCRIPT = Path.of(System.getProperty("waggle.root"), "bin/waggle");
@@ -38,7 +38,7 @@ final class UpSwarm implements AutoCloseable {
     dir = Files.createTempDirectory("wgc");
   }
 
-  /** Starts the nodes that do not run, and returns the link with which the command ends. */
+  /** Starts the nodes that do not run, and returns the printed sign-in link. */
   String up() throws IOException {
     ProcessBuilder builder = new ProcessBuilder(SCRIPT.toString(), "up").redirectErrorStream(true);
     builder.environment().keySet().removeIf(name -> name.startsWith("WAGGLE_"));
@@ -109,8 +109,8 @@ final class UpSwarm implements AutoCloseable {
   }
 
   /**
-   * Sends it to the first node, and insists on success. A busy machine may pause the leader until
-   * another is elected, so what was refused for that reason is sent again.
+   * Sends a request to the first node and asserts success. Retries if it is refused during an
+   * election, which a busy machine can cause by pausing the leader.
    */
   JsonNode send(String method, String path, String json) {
     UnixHttp.Answer answer =
@@ -174,7 +174,7 @@ final class UpSwarm implements AutoCloseable {
     await().atMost(PATIENCE).until(() -> !process.isAlive());
   }
 
-  /** Tasks outlive their nodes. The script that runs each one names its directory. */
+  /** Finds the task processes that outlive their nodes, by this directory in their arguments. */
   private List<ProcessHandle> remaining() {
     return ProcessHandle.allProcesses()
         .filter(process -> commandLine(process).stream().anyMatch(word -> word.contains(dir + "/")))

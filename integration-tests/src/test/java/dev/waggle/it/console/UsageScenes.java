@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** From a node to the service that uses it, its chart and its hint. */
+/** Tests the usage views: a node's ranking, a service's chart and its reservation hint. */
 abstract class UsageScenes {
-  /** The leader's own would take ten minutes: plain processes have no limits to come near. */
+  /** Injects a hint. A real one takes ten minutes, since the process runtime has no limits. */
   private static final String ADD_HINT =
       """
       const real = fetch;

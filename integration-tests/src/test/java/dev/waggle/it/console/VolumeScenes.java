@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page of volumes. Nodes without an engine have only paths. */
+/** Tests the volumes page. Nodes without an engine have only bind mounts. */
 abstract class VolumeScenes {
   private final Shop shop;
 

@@ -35,14 +35,14 @@ final class FakeEngine implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MOST_BYTES = 1 << 20;
 
-  /** How it is. */
+  /** The engine's failure mode. */
   enum Mood {
     WELL,
-    /** Creates no container, breaking such a request off, and answers all else. */
+    /** Closes the connection on container creates, and answers all other requests. */
     FAILING,
     /** Never answers a request to create a container, and answers all else. */
     STALLING,
-    /** Answers that it has failed. */
+    /** Answers 500 to every request. */
     BROKEN,
     /** Takes requests and does not answer. */
     HANGING
@@ -66,11 +66,7 @@ final class FakeEngine implements AutoCloseable {
     }
   }
 
-  /**
-   * A container.
-   *
-   * @param labels as it was created with
-   */
+  /** A container, with the labels that it was created with. */
   record Made(String id, String name, Map<String, String> labels, boolean runs) {}
 
   private final Path socket;
@@ -120,7 +116,7 @@ final class FakeEngine implements AutoCloseable {
             server.bind(new DomainSocketAddress(socket.toFile())).syncUninterruptibly().channel());
   }
 
-  /** Like an engine that was stopped: nobody listens, what was open is closed. */
+  /** Closes the listener and all connections, like a stopped engine. */
   void stop() {
     listener.ifPresent(channel -> channel.close().syncUninterruptibly());
     connections.close().syncUninterruptibly();
@@ -130,7 +126,7 @@ final class FakeEngine implements AutoCloseable {
     mood = now;
   }
 
-  /** A container is gone that nobody has removed. */
+  /** Removes a container without an API request. */
   void lose(String container) {
     containers.remove(container);
   }
@@ -139,7 +135,7 @@ final class FakeEngine implements AutoCloseable {
     return Map.copyOf(containers);
   }
 
-  /** When each request to create a container came, by a clock that never goes back. */
+  /** Returns the {@code nanoTime} of each container create request. */
   List<Long> creations() {
     return List.copyOf(creations);
   }
@@ -149,12 +145,12 @@ final class FakeEngine implements AutoCloseable {
     return stalled.get();
   }
 
-  /** The containers that were started, each time. */
+  /** Returns the container id of each start request. */
   List<String> starts() {
     return List.copyOf(starts);
   }
 
-  /** On the loop's only thread. */
+  /** Answers a request. Runs only on the event loop's thread. */
   Reply reply(String method, String path, Map<String, List<String>> query, String body)
       throws JsonProcessingException {
     String what = method + " " + path.replaceFirst("^/v\\d+\\.\\d+(?=/)", "");

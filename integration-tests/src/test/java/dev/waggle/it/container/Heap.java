@@ -9,12 +9,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * What lives in a node after a full collection.
- *
- * @param bytes of all objects
- * @param objects how many of each class
- */
+/** A node's live heap after a full GC: its total bytes, and the object count of each class. */
 public record Heap(long bytes, Map<String, Long> objects) {
   private static final Pattern ROW = Pattern.compile(" *\\d+: +(\\d+) +\\d+ +(\\S+).*");
   private static final Pattern TOTAL = Pattern.compile("(?m)^Total +\\d+ +(\\d+)");

@@ -9,16 +9,16 @@ import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 import org.awaitility.Awaitility;
 
-/** What a node has written down. */
+/** Reads a node's history through its API. */
 record History(MicroNode node) {
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
   static History of(MicroNode node) {
     return new History(node);
   }
 
-  /** The rows, newest first, once they are as wanted. */
+  /** Waits until the rows match, and returns them, newest first. */
   List<JsonNode> await(String query, Predicate<List<JsonNode>> wanted) {
     return Awaitility.await("history of " + node.name() + ": " + query)
         .atMost(PATIENCE)

@@ -15,19 +15,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A swarm with a marked value in each place that holds one, where all has failed that can. */
+/** Puts a marker into every sensitive value of a swarm and provokes errors, for leak tests. */
 final class MarkedSwarm {
-  /** The mark of what an administrator may read again, in Docker's own API. */
+  /** Marks values that an administrator may read back through the Docker API. */
   static final String SPEC = "zq7spec";
 
-  /** The mark of what nobody may read again. */
+  /** Marks values that nobody may read back. */
   static final String NEVER = "zq7never";
 
   static final String IMAGE = "marked:1";
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
-  /** In single quotes; {@code ~} stands for the mark of specs, {@code ^} for the other. */
+  /** JSON with single quotes. {@code ~} stands for {@link #SPEC}, {@code ^} for {@link #NEVER}. */
   private static final String SERVICE =
       """
       {'Name':'%s','Labels':{'l':'~servicelabel','com.docker.stack.namespace':'failing'},
@@ -47,7 +47,7 @@ final class MarkedSwarm {
   private final UnixHttp api;
   private final String login;
 
-  /** Words of the error that each service's task must end with. */
+  /** A part of the expected task error, by service. */
   private final Map<String, String> errors = new LinkedHashMap<>();
 
   MarkedSwarm(UnixHttp api) {
@@ -79,7 +79,7 @@ final class MarkedSwarm {
     String password = use("Secret", "password", "^password\n", false);
     String secret = SLEEPS + ",'Secrets':[" + use("Secret", "field", "a{{.^field}}", true) + "]";
     String nested = use("Config", "nested", "~config {{secret (secret 'password')}}", true);
-    // An administrator reads what a check prints.
+    // An administrator may read a health check's output.
     String printed = use("Secret", "printed", "~printed", false);
     String check = SLEEPS + ",'Secrets':[" + printed + "]" + checking("cat /run/secrets/printed");
     String start = USUAL + ",'Command':['/~command\\n~line']";
@@ -94,7 +94,7 @@ final class MarkedSwarm {
         "",
         SLEEPS + ",'Secrets':[" + password + "],'Configs':[" + nested + "]",
         "templated config");
-    // The leader tries a template on a service without labels.
+    // Passes validation, where the leader expands templates without service labels.
     String late = "{{if .Service.Labels}}{{.~late}}{{end}}";
     failing("env", "", SLEEPS.replace("~env", late), "expanding env");
     failing("hostname", "", SLEEPS + ",'Hostname':'" + late + "'", "expanding hostname");
@@ -133,7 +133,7 @@ final class MarkedSwarm {
     }
   }
 
-  /** Its revision stores the file and the variables. */
+  /** Deploys a stack, whose revision stores the file and the variables. */
   private void deployStack() throws IOException {
     String file =
         encoded(
@@ -221,14 +221,14 @@ final class MarkedSwarm {
             .formatted(path, auth, body.length(), body));
   }
 
-  /** Sends what must be refused. */
+  /** Sends a request, asserts that it is refused, and saves the response. */
   void refused(String path, String json) throws IOException {
     Answer answer = send(path, json, login);
     assertThat(answer.status()).as("%s %s: %s", path, json, answer.body()).isGreaterThan(399);
     refusals.put(path + " " + json, answer.body());
   }
 
-  /** Values that are malformed, of the wrong type, unsupported or just wrong. */
+  /** Sends values that are malformed, of the wrong type, unsupported or just wrong. */
   void refuse(String ownAddress) throws IOException {
     for (String data : List.of("'^base64!'", "^bare", "['^list']", "'^open", "{'^key':1}")) {
       refused("/secrets/create", "{'Name':'bad','Data':" + data + "}");

@@ -16,7 +16,7 @@ import org.jboss.arquillian.container.test.api.Deployer;
  * {@code bin/waggle node} gives it.
  */
 final class MicroNode {
-  /** What {@code bin/waggle node} runs; the build says where it is, to arquillian.xml, too. */
+  /** The node directory that {@code bin/waggle node} runs. arquillian.xml uses it, too. */
   static final Path NODE_DIR = Path.of(System.getProperty("waggle.node.dir"));
 
   /** The manager's archive: this name puts it at the context root /. */
@@ -28,8 +28,8 @@ final class MicroNode {
   private final int serverPort;
 
   /**
-   * @param name the container's in arquillian.xml, and the deployment's
-   * @param dir short: a socket's path has 100 bytes at most
+   * @param name the name of the container in arquillian.xml and of the deployment
+   * @param dir a short path: a socket's path has 100 bytes at most
    */
   MicroNode(String name, Path dir) {
     this.name = name;
@@ -81,7 +81,7 @@ final class MicroNode {
 
   private Map<String, String> settings(Path temp) {
     return Map.of(
-        // Without it the adapter says --nocluster, which wins over --nohazelcast and listens.
+        // Otherwise the adapter passes --nocluster, which overrides --nohazelcast and opens a port.
         "clusterEnabled",
         "true",
         "randomHttpPort",

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 final class NodeProcess implements AutoCloseable {
   static final Path SCRIPT = Path.of(System.getProperty("waggle.root")).resolve("bin/waggle");
 
-  /** No other test's: by it {@link SigkillProcessor} finds whom to kill. */
+  /** Must be unique among tests: {@link SigkillProcessor} finds processes by host name. */
   private static final String NAME = "shared";
 
-  /** With a small heap: a test asks for more than fits. */
+  /** The heap is small so that a test can request more data than fits. */
   private static final List<String> WITHOUT_ENGINE =
       List.of("--runtime", "process", "--hostname", NAME, "--heap", "192m");
 
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
   private static final int MOST_OF_LOG = 50_000;
@@ -73,33 +73,33 @@ final class NodeProcess implements AutoCloseable {
     return builder;
   }
 
-  /** Starts it in a directory of its own; returns when it answers. */
+  /** Starts a node in its own directory and waits until it answers. */
   static NodeProcess start() throws IOException {
     return started(WITHOUT_ENGINE, "");
   }
 
-  /** The same beside the engine of this socket. */
+  /** Starts a node that uses the engine at this socket. */
   static NodeProcess beside(Path engine) throws IOException {
     return started(List.of("--engine", "unix://" + engine, "--hostname", "beside"), "");
   }
 
-  /** The same with these variables. It leaves the host's network alone, also as root. */
+  /** Starts a node with these variables that leaves the host's network alone, even as root. */
   static NodeProcess withLocalNetworks(Path engine, Map<String, String> environment)
       throws IOException {
     return started(List.of("--engine", "unix://" + engine, "--networks", "local"), environment);
   }
 
-  /** The same with these options of the JVM, after its own. */
+  /** Starts a node with these JVM options appended to its own. */
   static NodeProcess withJavaOptions(String options) throws IOException {
     return started(List.of("--runtime", "process", "--hostname", "java"), options);
   }
 
-  /** The same with its metrics on this address. */
+  /** Starts a node with its metrics on this address. */
   static NodeProcess withMetrics(String address) throws IOException {
     return started(List.of("--runtime", "process", "--hostname", "seen", "--metrics", address), "");
   }
 
-  /** The same in a network namespace of its own, where it may publish ports. Needs root. */
+  /** Starts a node in its own network namespace, where it may publish ports. Needs root. */
   static NodeProcess isolated(String hostname) throws IOException {
     return started(
         List.of("--runtime", "process", "--hostname", hostname),
@@ -146,7 +146,7 @@ final class NodeProcess implements AutoCloseable {
     return dir.resolve("d");
   }
 
-  /** What the script and the node print. */
+  /** Returns the file with the output of the script and the node. */
   Path console() {
     return dir.resolve("console");
   }
@@ -159,7 +159,7 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** What is needed to find out why it does not do what it should: output, threads and log. */
+  /** Returns diagnostics for a failure: the node's output, thread dump and log. */
   String evidence() {
     try {
       new ProcessBuilder("kill", "-QUIT", Long.toString(pid())).start().waitFor();
@@ -204,12 +204,12 @@ final class NodeProcess implements AutoCloseable {
     return "127.0.0.1:" + clusterPort;
   }
 
-  /** The script's process is the node's: it ends in an exec. */
+  /** Returns the node's pid. It is also the script's, which ends with {@code exec}. */
   long pid() {
     return process.pid();
   }
 
-  /** The swarm object; made first if the node is in no swarm. */
+  /** Returns the swarm object. Initializes a swarm first if the node is in none. */
   JsonNode swarm() throws IOException {
     Answer answer = api().get("/swarm");
     if (answer.status() == 503) {
@@ -230,7 +230,7 @@ final class NodeProcess implements AutoCloseable {
     assertThat(answer.status()).as(answer.body()).isEqualTo(200);
   }
 
-  /** Stops it by SIGTERM; its directory stays. */
+  /** Stops the node by SIGTERM; its directory stays. */
   void stop() {
     process.destroy();
     try {

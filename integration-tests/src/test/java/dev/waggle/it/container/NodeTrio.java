@@ -21,7 +21,7 @@ import org.jboss.arquillian.container.test.api.Deployer;
 
 /** Three nodes, all of them managers of one swarm. */
 final class NodeTrio {
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final Duration PATIENCE = Duration.ofMinutes(4);
 
   private final Path dir;
@@ -37,7 +37,7 @@ final class NodeTrio {
     this.nodes = Stream.of("node1", "node2", "node3").map(n -> new MicroNode(n, dir)).toList();
   }
 
-  /** Starts them; the first makes the swarm, the others join it with its token. */
+  /** Starts the nodes. The first initializes the swarm, and the others join it. */
   static NodeTrio found(ContainerController controller, Deployer deployer) throws IOException {
     NodeTrio trio = new NodeTrio(controller, deployer);
     for (MicroNode node : trio.nodes) {
@@ -82,13 +82,12 @@ final class NodeTrio {
         .until(() -> node.api().get("/_ping").status() == 200);
   }
 
-  /** By SIGKILL. */
+  /** Kills the node with SIGKILL. */
   void kill(MicroNode node) {
     controller.kill(node.name());
     running.remove(node);
   }
 
-  /** Those that were not killed. */
   List<MicroNode> running() {
     return nodes.stream().filter(running::contains).toList();
   }
@@ -161,18 +160,14 @@ final class NodeTrio {
     return services;
   }
 
-  /**
-   * One at each node.
-   *
-   * @param story another one each time: names that exist are refused
-   */
+  /** Starts a writer for each node. {@code story} prefixes service names and must be unique. */
   List<ServiceWriter> writers(String story) {
     return nodes.stream()
         .map(node -> ServiceWriter.start(story + "-" + node.name(), node.api()))
         .toList();
   }
 
-  /** Waits until the writer has so many more acknowledgements than it has now. */
+  /** Waits until the writer has {@code more} further acknowledgements. */
   static void awaitMore(ServiceWriter writer, int more) {
     int enough = writer.acknowledged().size() + more;
     await("acknowledged writes")

@@ -12,14 +12,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Replays lines of bash, each after the exit code that it had with a released version. */
+/** Replays shell commands. Each line starts with the exit code that a released version gave. */
 final class RecordedCommands {
   private static final Path RECORDINGS = Path.of("src/test/resources/released");
 
   private RecordedCommands() {}
 
   /**
-   * @param dir where they run. Node and engine are looked for only there, never on this machine
+   * @param dir the working directory, and the only place where a node or engine is looked for
    * @param host turns a line into the command that runs it
    */
   static Stream<DynamicTest> replay(String file, Path dir, Function<List<String>, Command> host)

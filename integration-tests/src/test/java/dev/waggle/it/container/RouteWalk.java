@@ -26,15 +26,15 @@ final class RouteWalk {
   private static final List<String> KINDS =
       List.of("services", "tasks", "nodes", "networks", "secrets", "configs");
 
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final long ANSWER_MILLIS = 90_000;
 
-  /** After which a stream has said what it has. */
+  /** The idle time after which a stream counts as fully read. */
   private static final long SILENCE_MILLIS = 1_500;
 
   /** Where requests go, and the headers that say who sends them. */
   record Caller(SocketAddress address, String headers) {
-    /** The answer with its head. */
+    /** Sends a request and returns the raw response, including its headers. */
     String send(String method, String target, String body) throws IOException {
       String request =
           "%s %s HTTP/1.1\r\n%sConnection: close\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"

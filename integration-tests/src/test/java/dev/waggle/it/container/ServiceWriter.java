@@ -11,9 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Creates one service after the other through one node, whatever happens to it. It remembers what
- * was acknowledged, what was refused and what has no answer that says; nothing is tried again under
- * the same name.
+ * Creates services one after the other through one node, also during faults. Records each create as
+ * acknowledged, refused or of unknown outcome. Never retries a name.
  */
 public final class ServiceWriter implements Runnable, AutoCloseable {
   private static final String SPEC =
@@ -22,7 +21,7 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
   private static final int CREATED = 201;
   private static final long PACE_NANOS = 100_000_000;
 
-  /** What an answer says that does not say whether it was done. */
+  /** The error texts that leave the outcome of a write unknown. */
   private static final List<String> UNKNOWN =
       List.of("context deadline exceeded", "broke before it answered", "broke off before");
 
@@ -40,11 +39,7 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
     this.thread = new Thread(this, "writer at " + name);
   }
 
-  /**
-   * Begins to write.
-   *
-   * @param name what the services' names begin with
-   */
+  /** Starts a writer whose service names begin with {@code name}. */
   public static ServiceWriter start(String name, UnixHttp api) {
     ServiceWriter writer = new ServiceWriter(name, api);
     writer.thread.start();
@@ -56,22 +51,22 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
     return UNKNOWN.stream().anyMatch(answer.body()::contains);
   }
 
-  /** What the names of its services begin with. */
+  /** Returns the prefix of the service names. */
   public String name() {
     return name;
   }
 
-  /** The names of the services that exist according to an answer. */
+  /** Returns the names of the services whose creation was acknowledged. */
   public List<String> acknowledged() {
     return List.copyOf(acknowledged);
   }
 
-  /** The names of those that do not exist according to an answer, and that answer. */
+  /** Returns the response to each refused create, by service name. */
   public Map<String, String> refused() {
     return Map.copyOf(refused);
   }
 
-  /** The names of those of which no answer says whether they exist. */
+  /** Returns the names of the services whose creation has an unknown outcome. */
   public Set<String> unknown() {
     return Set.copyOf(unknown);
   }
@@ -102,7 +97,7 @@ public final class ServiceWriter implements Runnable, AutoCloseable {
     }
   }
 
-  /** Returns when the request under way has its answer. */
+  /** Stops writing and waits for the response to the current request. */
   @Override
   public void close() {
     closed = true;

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives tests one node for all classes of the run, for starting it takes longest. Each leaves it
- * able to work, in a swarm or not.
+ * Shares one node among all test classes, because it is slow to start. Each test must leave it
+ * working, in a swarm or not.
  */
 final class SharedNode implements ParameterResolver {
   private record Started(NodeProcess node) implements AutoCloseable {

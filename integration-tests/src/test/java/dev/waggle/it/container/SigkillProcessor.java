@@ -18,13 +18,14 @@ public final class SigkillProcessor implements ServerKillProcessor {
   private static final long GONE_SECONDS = 60;
 
   @Override
-  @SuppressWarnings({"rawtypes", "unchecked"}) // as the interface has it
+  @SuppressWarnings({"rawtypes", "unchecked"}) // the interface uses a raw type
   public void kill(Container container) throws Exception {
     ProcessHandle node = process(container.getName());
     Optional<Path> copy = adaptersCopy(node);
     node.destroyForcibly();
     node.onExit().get(GONE_SECONDS, TimeUnit.SECONDS);
-    // Until then the adapter's console reader spins at the end of the output, and takes a core.
+    // Until the undeploy the adapter's console reader spins at the end of the output, and takes a
+    // core.
     container.getDeployableContainer().undeploy(ShrinkWrap.create(WebArchive.class));
     copy.ifPresent(Trees::delete);
   }

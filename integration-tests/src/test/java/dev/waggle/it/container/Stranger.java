@@ -39,8 +39,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Somebody at the other end of the network, who speaks to a port with what he has in hand, and
- * believes everybody.
+ * A network client that sends raw requests to a port, with or without TLS and a certificate. It
+ * trusts every server.
  */
 final class Stranger {
   private static final char[] PASSWORD = "test".toCharArray();
@@ -63,7 +63,7 @@ final class Stranger {
     return new Stranger("without a certificate", Optional.of(context(new KeyManager[0])));
   }
 
-  /** Says that he is a manager of the swarm, by a certificate of his own authority. */
+  /** Claims to be a manager of the swarm, with a certificate from its own CA. */
   static Stranger forged(String cluster, String manager) throws Exception {
     CertificateAuthority own = CertificateAuthority.create(InstantSource.system());
     NodeKey key = NodeKey.generate();
@@ -72,7 +72,7 @@ final class Stranger {
     return new Stranger("with a forged certificate", Optional.of(context(keys(key.pem(), chain))));
   }
 
-  /** No stranger: another manager's gate, by the certificate in a manager's directory. */
+  /** Authenticates as a real manager, with the certificate in that manager's directory. */
   static Stranger manager(Path node) throws Exception {
     String key = Files.readString(node.resolve("key.pem"));
     String chain = Files.readString(node.resolve("cert.pem"));
@@ -100,7 +100,7 @@ final class Stranger {
         Optional.of(context(keys(key.pem(), granted.grant().certificate()))));
   }
 
-  /** All that the port says to this until it closes; what it said so far, if it stays silent. */
+  /** Sends the request and returns all that arrives until the port closes or times out. */
   String say(int port, String request) {
     try (Socket socket = connect(port)) {
       socket.setSoTimeout(PATIENCE_MILLIS);
@@ -125,7 +125,7 @@ final class Stranger {
     } catch (SocketTimeoutException silent) {
       said.append("(silence)");
     } catch (IOException broken) {
-      // What it said before counts.
+      // Keep the bytes received so far.
     }
     return said.toString();
   }

@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Directories with all that is in them. */
+/** Deletes directory trees. */
 public final class Trees {
   private Trees() {}
 
-  /** Deletes it; does nothing if there is none. No process may be writing there. */
+  /** Deletes the directory if it exists. No process may be writing there. */
   public static void delete(Path dir) {
     if (!Files.exists(dir)) {
       return;

@@ -61,7 +61,7 @@ public final class UnixHttp {
     return send("GET", path, "");
   }
 
-  /** What this manager itself knows, whoever leads. */
+  /** Reads from this manager's own state instead of the leader's. */
   public Answer stale(String path) throws IOException {
     return raw(
         "GET "
@@ -87,8 +87,7 @@ public final class UnixHttp {
   }
 
   /**
-   * Sends these bytes as they are, and takes the first answer of what comes until the other side
-   * closes.
+   * Sends these bytes as they are, reads until the server closes, and parses the first response.
    *
    * @throws IOException if nobody listens, or the connection ends before the answer does
    */
@@ -96,7 +95,7 @@ public final class UnixHttp {
     return answer(everything(request), false);
   }
 
-  /** The bytes that come until the other side closes, as text; none if it just closes. */
+  /** Sends the request and returns all bytes received until the server closes. */
   byte[] everything(String request) throws IOException {
     return exchange(request.getBytes(StandardCharsets.ISO_8859_1));
   }

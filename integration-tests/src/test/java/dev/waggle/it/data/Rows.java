@@ -13,7 +13,7 @@ final class Rows {
   private final Terminal engine;
   private final List<String> acknowledged = new ArrayList<>();
 
-  /** Of the containers on this engine, be they Compose's or the swarm's. */
+  /** Uses the containers on this engine, whether Compose or the swarm started them. */
   Rows(Terminal engine) {
     this.engine = engine;
   }

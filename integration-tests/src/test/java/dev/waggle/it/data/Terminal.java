@@ -18,7 +18,7 @@ import java.util.List;
 
 /** A shell on one machine, whose commands speak to one socket. */
 record Terminal(Hosts hosts, int host, Path socket) {
-  /** All commands with their output, for people who want to read what a user reads. */
+  /** A log of all commands and their output, as a user would see them. */
   static final Path TRANSCRIPT = Path.of("target", "data-transcript.txt");
 
   private static final Duration PATIENCE = Duration.ofMinutes(6);
@@ -31,7 +31,7 @@ record Terminal(Hosts hosts, int host, Path socket) {
     return run(0, line);
   }
 
-  /** Returns all that it has printed. It must exit with that code. */
+  /** Runs a shell command, asserts its exit code and returns its output. */
   String run(int exit, String line) {
     WaggleBuild build = Swarms.present();
     String script =

@@ -32,7 +32,7 @@ public final class PrivateEngine implements AutoCloseable {
     this.dockerd = dockerd;
   }
 
-  /** Starts an engine below the directory; skips the test, saying why, where that cannot be. */
+  /** Starts an engine below the directory; skips the test, saying why, if that is impossible. */
   public static PrivateEngine start(Path dir) throws IOException {
     assumeTrue(isRoot(), "an engine of the test's own needs root");
     assumeTrue(onPath("dockerd").isPresent(), "dockerd is not installed");
@@ -142,7 +142,7 @@ public final class PrivateEngine implements AutoCloseable {
     }
   }
 
-  /** The deepest first. */
+  /** Returns the mount points below the directory, deepest first. */
   private List<String> mounts() throws IOException {
     return Files.readAllLines(Path.of("/proc/self/mountinfo")).stream()
         .map(line -> List.of(line.split(" ")).get(4))

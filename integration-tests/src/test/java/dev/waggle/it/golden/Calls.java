@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Files in the form of the recordings, one for each call. */
+/** Reads the JSON files of recorded and replayed calls, one file per call. */
 final class Calls {
   static final ObjectMapper JSON = new ObjectMapper();
   static final Path RECORDINGS = Path.of("src/test/resources/recordings");

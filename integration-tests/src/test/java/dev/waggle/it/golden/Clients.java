@@ -41,7 +41,7 @@ final class Clients {
         "needs docker-py 7: python3 -m pip install 'docker==7.*'");
   }
 
-  /** Begins the call in that directory, and does not wait. */
+  /** Starts the call in that directory, and does not wait. */
   Running start(JsonNode call, Path socket, Path directory) throws IOException {
     if (call.hasNonNull("compose_file")) {
       Files.writeString(directory.resolve("compose.yml"), call.get("compose_file").asText());
@@ -60,9 +60,9 @@ final class Clients {
     return new Running(builder.start(), files);
   }
 
-  /** A call that has begun. The tool ends one that hangs. */
+  /** A running call. {@code replay.py} ends it if it hangs. */
   record Running(Process process, Path files) {
-    /** Whether server or client have said something like that, or will say no more. */
+    /** Returns whether the server's or client's output matches, or the call has ended. */
     boolean reached(Pattern text) throws IOException {
       return !process.isAlive()
           || text.matcher(Files.readString(files.resolve("seen"), StandardCharsets.ISO_8859_1))

@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
 /**
- * Other names, labels, images and counts, drawn from a seed. They are put into a recording before
- * it is played, into its answers too: a server that answered what was recorded would fail.
+ * Randomizes the names, labels, images and counts in a recording's requests and responses before
+ * the replay. So a server that only echoed the recorded responses would fail.
  */
 final class Disguise {
   /** Only words that Docker itself does not use in an answer. */
@@ -26,12 +26,12 @@ final class Disguise {
     this.seed = seed;
   }
 
-  /** A word keeps its beginning, because filters ask for beginnings. */
+  /** Appends a random suffix to each word. The prefix stays, because filters match prefixes. */
   String words(String text) {
     return WORD.matcher(text).replaceAll(word -> word.group() + ending(word.group()));
   }
 
-  /** Takes the endings off again, so that differences read the same with every seed. */
+  /** Removes the suffixes, so that differences read the same with every seed. */
   String plain(String text) {
     return Pattern.compile("(" + WORDS.replaceAll("\\(.*?\\)", "") + ")(z[a-z]{2})")
         .matcher(text)
@@ -44,7 +44,7 @@ final class Disguise {
     return "z" + (char) random.nextInt('a', 'z') + (char) random.nextInt('a', 'z');
   }
 
-  /** The call with a number of replicas from {@code least} to {@code most} for the recorded one. */
+  /** Replaces the recorded replica count with a random one in the given range. */
   JsonNode replicas(JsonNode call, int recorded, int least, int most) {
     int drawn = new SplittableRandom(seed * 31 + recorded).nextInt(least, most + 1);
     Pattern count =

@@ -9,14 +9,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What one side said in a call, as lines. They are grouped by subject, such as a request or an
- * object of a list, so that a subject which the other side lacks is one difference, not fifty.
+ * Docker's or Waggle's output for a call, as lines. They are grouped by subject, such as a request
+ * or an object of a list, so that a subject which the other side lacks is one difference, not
+ * fifty.
  */
 final class Facts {
   private final Map<String, List<String>> bySubject = new LinkedHashMap<>();
   private final Set<String> ordered = new HashSet<>();
 
-  /** A line whose place and number mean nothing. */
+  /** Adds a line whose position and repetitions are ignored. */
   void add(String subject, String line) {
     List<String> lines = bySubject.computeIfAbsent(subject, key -> new ArrayList<>());
     if (!lines.contains(line)) {
@@ -24,13 +25,13 @@ final class Facts {
     }
   }
 
-  /** All lines of a subject, whose order and number count. */
+  /** Sets all lines of a subject. Their order and repetitions are compared. */
   void put(String subject, List<String> lines) {
     bySubject.put(subject, lines);
     ordered.add(subject);
   }
 
-  /** What this side said and the other did not. */
+  /** Returns the lines that this side has and the other lacks. */
   List<String> beyond(Facts other) {
     List<String> result = new ArrayList<>();
     bySubject.forEach(

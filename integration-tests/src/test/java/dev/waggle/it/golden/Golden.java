@@ -18,7 +18,7 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 
-/** Some sections, played and judged. */
+/** Replays sections of the recorded Docker calls on Waggle and compares the results. */
 final class Golden {
   private final Transcript transcript;
   private final Map<String, Judge.Verdict> verdicts = new LinkedHashMap<>();
@@ -69,7 +69,7 @@ final class Golden {
         .play(Walk.through(sections));
   }
 
-  /** The same in every build of one commit. Without git it is always the same. */
+  /** Derives a seed from the git commit, or returns a constant if there is none. */
   private static long seedOfCommit() {
     String commit = Command.of("sh", "-c", "git rev-parse HEAD").run().output();
     return Math.floorMod(commit.hashCode(), 1_000_000);

@@ -29,7 +29,7 @@ final class HttpFacts {
     this.facts = facts;
   }
 
-  /** Of a request that a client repeats, as for progress bars, the last body counts. */
+  /** Reads a call. For a repeated request, as in polling, only the last body is compared. */
   void read(JsonNode call) {
     boolean raw = !call.has("cli") && !call.has("returned");
     Map<Integer, JsonNode> bodies = new HashMap<>();
@@ -67,7 +67,7 @@ final class HttpFacts {
         "header "
             + switch (lower) {
               case "content-length", "transfer-encoding" ->
-                  "with the length, or chunks"; // by size, in Docker
+                  "with the length, or chunks"; // Docker chooses by size
               case "date", "server", "api-version" -> lower;
               default -> lower + " " + value;
             });

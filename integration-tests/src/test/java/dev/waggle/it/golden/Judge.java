@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Compares a played call with its recording, and looks the differences up in the three lists. */
+/** Compares a replayed call with its recording, using three lists of allowed differences. */
 final class Judge {
   /**
    * Lines that only Docker has begin with {@code -}, those of Waggle with {@code +}.
    *
-   * @param differences all that are neither today's Docker's nor chance
-   * @param unlisted those of them for which no reason is given
+   * @param differences all that neither a newer Docker version nor randomness explains
+   * @param unlisted those that the file {@code differences} does not list either
    */
   record Verdict(List<String> differences, List<String> unlisted) {
     static final Verdict NOT_PLAYED = new Verdict(List.of("not played"), List.of("not played"));

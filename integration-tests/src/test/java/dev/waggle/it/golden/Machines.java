@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Which machine stands for which of the recordings, rec1 to rec5. Nobody can choose who wins an
- * election, so the winner takes the place of the one that was recorded.
+ * Maps the recorded host names, rec1 to rec5, to test machines. Elections are not deterministic, so
+ * the actual winner swaps names with the recorded winner.
  */
 final class Machines {
   static final int COUNT = 5;
@@ -34,7 +34,7 @@ final class Machines {
     return Integer.parseInt(recorded.substring("rec".length())) - 1;
   }
 
-  /** The text with the names and addresses of these machines. */
+  /** Replaces the recorded names and addresses with those of the test machines. */
   String real(String text) {
     return RECORDED
         .matcher(text)
@@ -46,7 +46,7 @@ final class Machines {
             });
   }
 
-  /** The text with the names and addresses of the recordings. */
+  /** Replaces the test machines' names and addresses with the recorded ones. */
   String recorded(String text) {
     String result = text.replace(hosts.address(99), "10.56.0.99");
     for (int number = 1; number <= COUNT; number++) {

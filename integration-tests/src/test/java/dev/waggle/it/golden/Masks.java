@@ -3,7 +3,7 @@ package dev.waggle.it.golden;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What no two runs share. A mask fits only a value of the right form, so a wrong form shows. */
+/** Masks values that differ between runs. Malformed values do not match, so they show up. */
 final class Masks {
   private record Mask(Pattern pattern, String by) {
     Mask(String regex, String by) {
@@ -25,7 +25,7 @@ final class Masks {
           new Mask("(?i)(less than a|about an?|\\d+) (second|minute|hour)s? ago", "<age>"),
           new Mask("\\b[0-9a-f]{64}\\b", "<digest>"),
           new Mask("\\b[a-z0-9]{25}\\b", "<id>"),
-          // Twelve letters may be a word: a short id is known by where it stands.
+          // Twelve letters may be a word: a short id is recognized by its position.
           new Mask(
               "(?m)^[a-z0-9]{12}(?=$|  )|(?<=\\.)[a-z0-9]{12}(?=@)|(?<=: )[a-z0-9]{12}(?=>)",
               "<short id>"),

@@ -43,7 +43,7 @@ final class OutputFacts {
     }
   }
 
-  /** Value by value, if the text is JSON. */
+  /** Returns one line per value, or empty if the text is not JSON. */
   private static Optional<List<String>> json(String text) {
     if (!text.startsWith("[") && !text.startsWith("{")) {
       return Optional.empty();
@@ -87,8 +87,7 @@ final class OutputFacts {
             .lines()
             .map(line -> line.replaceAll("(?<=\\S) {2,}", "  ").stripTrailing());
     if (TASKS.matcher(command).matches()) {
-      // Among equal nodes and slots the ids decide, which are drawn. A node that was asked for
-      // stays.
+      // Random ids break ties among nodes and slots. Mask both, unless a node was queried.
       boolean ofNode = command.contains("node");
       lines =
           lines
@@ -98,12 +97,12 @@ final class OutputFacts {
       lines = lines.map(line -> line.replaceFirst("@rec\\d", "@<node>"));
       return lines
           .sorted(Comparator.comparing(line -> line.substring(0, line.indexOf('|') + 1)))
-          .toList(); // each task's in their order
+          .toList(); // keeps the order within each task
     }
     return (ANY_ORDER.matcher(command).matches() ? lines.sorted() : lines).toList();
   }
 
-  /** How often a bar is drawn, and through which states, is a matter of speed. */
+  /** Keeps the last state of each progress bar. The earlier ones depend on timing. */
   private static String lastOfEachBar(String text) {
     Map<String, String> bars = new TreeMap<>();
     List<String> lines = new ArrayList<>();

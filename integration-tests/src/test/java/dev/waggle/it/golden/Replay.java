@@ -23,9 +23,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.awaitility.core.ConditionTimeoutException;
 
-/**
- * Takes the steps of the walk on a swarm and writes a transcript. A step that fails ends nothing.
- */
+/** Runs the steps of a {@link Walk} on a swarm, also after a failure, and writes a transcript. */
 final class Replay {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -43,9 +41,7 @@ final class Replay {
   private final Map<String, Begun> begun = new HashMap<>();
   private String used = "rec1";
 
-  /**
-   * @param accepted ends the repeating of a call
-   */
+  /** Creates a replay. A REPEAT step repeats its call until {@code accepted} is true. */
   Replay(
       Swarm swarm,
       Clients clients,
@@ -182,7 +178,7 @@ final class Replay {
     return pair;
   }
 
-  /** The output of a line that must work. */
+  /** Runs a shell command, asserts success and returns its output. */
   private String shell(String line) {
     Map<String, String> environment = new HashMap<>();
     for (int host = 1; host <= Machines.COUNT; host++) {

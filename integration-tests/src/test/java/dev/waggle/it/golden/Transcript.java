@@ -6,10 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What a play has written into a directory. Comparing needs nothing else. */
+/** The directory with the results of a replay. The comparison needs nothing else. */
 record Transcript(Path directory) {
   /**
-   * One call, twice in the form of the recordings.
+   * One call as Docker and as Waggle answered it, in the format of the recordings.
    *
    * @param docker the recording, with the names and counts of the seed
    */

@@ -33,7 +33,7 @@ final class Walk {
     BOOT
   }
 
-  /** One line. */
+  /** One line of the file. */
   record Step(int line, String section, Verb verb, String text) {
     String firstWord() {
       return text.split(" ", 2)[0];
@@ -56,7 +56,7 @@ final class Walk {
 
   private Walk() {}
 
-  /** The steps of these sections, and of earlier ones those that make what they leave behind. */
+  /** Returns the steps of these sections, plus the setup steps of skipped earlier sections. */
   static List<Step> through(SortedSet<String> sections) throws IOException {
     List<String> lines = Files.readAllLines(RESOURCES.resolve("walk"));
     List<Step> steps = new ArrayList<>();

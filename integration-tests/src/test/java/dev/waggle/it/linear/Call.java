@@ -26,7 +26,7 @@ public record Call(
     return request.kind().writes() && outcome() == Outcome.OK;
   }
 
-  /** The latest moment at which it can take effect. */
+  /** The latest moment at which the call can take effect. */
   long deadline() {
     return outcome() == Outcome.UNKNOWN ? Long.MAX_VALUE : ended;
   }

@@ -1,10 +1,6 @@
 package dev.waggle.it.linear;
 
-/**
- * A fault while it was in force, on the clock of the calls.
- *
- * @param what for people
- */
+/** The interval and description of a fault. Times use the same clock as {@link Call}. */
 public record Disturbance(long began, long ended, String what) {
   boolean covers(Call call) {
     return began <= call.began() && call.ended() <= ended;

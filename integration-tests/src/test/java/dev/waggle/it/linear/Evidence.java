@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What a run has seen. A history in which nothing succeeds, or nothing fails, is linearizable and
- * proves nothing.
+ * Decides whether a run is conclusive. A history in which nothing succeeds, or nothing fails, is
+ * linearizable and proves nothing.
  */
 public record Evidence(List<Call> calls, List<Disturbance> faults, int managers, int newLeaders) {
   private static final int LEAST_WRITES = 100;
   private static final int LEAST_OF_EACH = 10;
 
-  /** What is missing for a proof; nothing if the run counts. */
+  /** Returns the minimum counts that the run has not reached; empty if it is conclusive. */
   public List<String> gaps() {
     List<String> gaps = new ArrayList<>();
     need(gaps, 1, newLeaders, "changes of the leader");

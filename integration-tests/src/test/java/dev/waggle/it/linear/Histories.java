@@ -22,9 +22,7 @@ final class Histories {
     this.overlap = overlap;
   }
 
-  /**
-   * @param overlap about so many calls are under way at once
-   */
+  /** Generates a history with about {@code overlap} concurrent calls. */
   static List<Call> correct(Random random, int length, int overlap) {
     Histories server = new Histories(random, overlap);
     for (int n = 1; n <= length; n++) {

@@ -17,13 +17,11 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 
-/** A history in the forms of other people's checkers. */
+/** Writes a history in the formats of third-party linearizability checkers. */
 public final class HistoryFiles {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /**
-   * Above all clients. Jepsen's process ends with a call of unknown outcome; its client goes on.
-   */
+  /** Added to a client's process number after an unknown outcome, as Jepsen requires. */
   private static final int NEXT_PROCESS = 1000;
 
   private record Event(long time, String fields) {}
@@ -104,7 +102,7 @@ public final class HistoryFiles {
         .toList();
   }
 
-  /** A refusal by the state is {@code :ok}, because a checker ignores what is {@code :fail}. */
+  /** A refusal such as a conflict is {@code :ok}, because checkers ignore {@code :fail}. */
   private static String completion(int process, Call call) {
     ObjectNode value = input(call.request());
     if (call.outcome().isDecided()) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 
 /**
  * The search for an order of a group's calls that {@link ConfigModel} allows and that keeps every
- * call between its request and its response. It is Wing and Gong's, and visits no point twice.
+ * call between its request and its response. Uses Wing and Gong's algorithm with memoization.
  */
 public final class Linearizability {
   /** About 300 MB. A group that needs more is reported, never passed. */
@@ -24,7 +24,7 @@ public final class Linearizability {
   /**
    * A group for which no order was found.
    *
-   * @param proven that there is none; otherwise the search has given up
+   * @param proven true if no order exists, false if the search gave up
    * @param explanation where the longest order ends, and the calls that cannot follow it
    */
   public record Anomaly(int group, boolean proven, String explanation) {}
@@ -41,7 +41,7 @@ public final class Linearizability {
     }
   }
 
-  /** None if the history is linearizable. */
+  /** Returns the anomalies; empty if the history is linearizable. */
   public static List<Anomaly> anomalies(List<Call> history) {
     return anomalies(history, MOST_POINTS);
   }
@@ -75,14 +75,14 @@ public final class Linearizability {
     return Optional.of(new Anomaly(group, true, explain(furthest)));
   }
 
-  /** A call of unknown outcome need not be placed at all. */
+  /** Counts the calls still to be placed. A call of unknown outcome need not be placed. */
   private int left(Point point) {
     BitSet left = (BitSet) decided.clone();
     left.andNot(point.placed());
     return left.cardinality();
   }
 
-  /** The most promising comes last. */
+  /** Returns the next search states, the most promising last. */
   private List<Point> successors(Point point) {
     List<Point> next = new ArrayList<>();
     for (int i : candidates(point)) {
@@ -96,7 +96,7 @@ public final class Linearizability {
       if (!after.get().equals(point.state())) {
         next.add(new Point(placed, after.get()));
       } else if (decided.get(i)) {
-        // No value is written twice, so it changes nothing later either: waiting gains nothing.
+        // Values are unique, so this call cannot change the state later either: place it now.
         return List.of(new Point(placed, point.state()));
       }
     }

@@ -3,12 +3,11 @@ package dev.waggle.it.linear;
 /**
  * What a client sent. Components that its kind does not have are empty or 0.
  *
- * @param value for a label; no two writes of a history have the same, and none has 0
+ * @param value the label value to write; unique within a history, and never 0
  * @param version that an earlier response has shown for this name
  * @param id that an earlier response has shown for this name
  */
 public record Request(Kind kind, String name, long value, long version, String id) {
-  /** The five calls. */
   public enum Kind {
     CREATE,
     UPDATE,
@@ -37,7 +36,7 @@ public record Request(Kind kind, String name, long value, long version, String i
     return new Request(Kind.READ, name, 0, 0, "");
   }
 
-  /** All configs of the call's group. */
+  /** Lists all configs of the call's group. */
   public static Request list() {
     return new Request(Kind.LIST, "", 0, 0, "");
   }

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param id of the config that was created, else empty
  * @param configs that a read or list has shown
- * @param error the text of a failure or of an unknown outcome, for people
+ * @param error the text of a failure or of an unknown outcome, for diagnosis
  */
 public record Response(Outcome outcome, String id, List<Shown> configs, String error) {
   public Response {

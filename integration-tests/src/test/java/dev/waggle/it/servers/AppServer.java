@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  */
 abstract class AppServer {
   /**
-   * The second compiler costs more than it saves here. Softly held classes give way when memory is
-   * short, so they are no leak.
+   * JVM options. C2 costs more than it saves here. Soft references are cleared early, because a
+   * softly reachable class is not a leak.
    */
   static final String JVM = "-XX:TieredStopAtLevel=1 -XX:SoftRefLRUPolicyMSPerMB=1";
 
@@ -31,29 +31,29 @@ abstract class AppServer {
   /** Configures the unpacked distribution, as root. */
   abstract void install();
 
-  /** Returns when it can be managed. */
+  /** Starts the server and waits until it accepts management commands. */
   abstract void start();
 
-  /** Returns when its process has ended. */
+  /** Stops the server and waits until its process has ended. */
   abstract void stop();
 
-  /** These settings hold from the next deployment on. */
+  /** Sets Waggle's settings for the next deployment. */
   abstract void set(Map<String, String> settings);
 
-  /** Hands the EAR to the server, whatever becomes of it. */
+  /** Submits the EAR for deployment, without checking the result. */
   abstract void submit();
 
-  /** Replaces the EAR by itself; returns when the former node has stopped. */
+  /** Redeploys the same EAR and waits until the previous node has stopped. */
   abstract void replace();
 
-  /** Takes the EAR away. */
+  /** Undeploys the EAR. */
   abstract void remove();
 
   abstract int httpPort();
 
   abstract long pid();
 
-  /** Relative to the machine's home. */
+  /** Returns the path of the server log, relative to the machine's home. */
   abstract String logFile();
 
   /** The settings of a node beside this machine's engine. */
@@ -130,7 +130,7 @@ abstract class AppServer {
     keep(logFile(), name + ".log");
   }
 
-  /** Keeps a heap dump there. */
+  /** Saves a heap dump next to the logs. */
   Path keepHeap() {
     jcmd("GC.heap_dump " + machine.home().resolve("heap"));
     return keep("heap", getClass().getSimpleName() + ".hprof");

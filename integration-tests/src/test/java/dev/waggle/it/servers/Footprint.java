@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** What a server had before Waggle was deployed, and must have again after the undeploy. */
+/** A server's resources before Waggle is deployed, to detect leaks after the undeploy. */
 record Footprint(AppServer server, List<Integer> ports) {
   private static final int EPHEMERAL = 32_768;
 
@@ -24,7 +24,7 @@ record Footprint(AppServer server, List<Integer> ports) {
         .toList();
   }
 
-  /** No port, open file or thread of the node is left in the server's process. */
+  /** Asserts that no port, open file or thread of the node is left in the server's process. */
   void assertClosed() {
     eventually("the node's ports and files are closed")
         .untilAsserted(
@@ -38,7 +38,7 @@ record Footprint(AppServer server, List<Integer> ports) {
             () -> assertThat(server.jcmd("Thread.print")).doesNotContain("\"waggle-", "\"gate-"));
   }
 
-  /** Nor is a class left. */
+  /** Like {@link #assertClosed}, and asserts that the node's classes are unloaded. */
   void assertRestored() throws IOException {
     assertClosed();
     // Threads of the JDK that have worked for the node end after a minute without work.

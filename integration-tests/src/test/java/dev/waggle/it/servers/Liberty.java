@@ -70,7 +70,7 @@ final class Liberty extends AppServer {
                             "<property name='%s' value='%s'/>"
                                 .formatted(one.getKey(), one.getValue()))
                     .collect(Collectors.joining())));
-    // Started or not. Liberty deletes the classes of an application that is removed before that.
+    // Await success or failure: Liberty deletes the classes of an application removed earlier.
     untilLogged("CWWKZ00(01I|02E|12I)", () -> machine.operate("mv waggle.xml " + DROPIN));
   }
 

@@ -20,14 +20,14 @@ import org.awaitility.core.ConditionFactory;
  * One of the {@link Hosts}, and the user who runs its application server. The servers keep their
  * default ports, which only the other machines can reach.
  *
- * @param user a number that is also the user's only group
+ * @param user the uid, which is also the user's only gid
  */
 record Machine(Hosts hosts, int number, int user) {
   static final Path ROOT = Path.of(System.getProperty("waggle.root")).toAbsolutePath();
   static final Path TOOL = ROOT.resolve("integration-tests/tools/hosts");
   private static final String JAVA_HOME = System.getProperty("java.home");
 
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   static ConditionFactory eventually(String what) {
@@ -87,12 +87,12 @@ record Machine(Hosts hosts, int number, int user) {
     }
   }
 
-  /** A command at this machine's node, which must work. */
+  /** Runs a docker command against this machine's node and asserts success. */
   String docker(String words) {
     return new Client(socket()).docker(words).required().strip();
   }
 
-  /** A command at this machine's engine, which must work. */
+  /** Runs a docker command against this machine's engine and asserts success. */
   String engine(String words) {
     return new Client(hosts.engineSocket(number)).docker(words).required().strip();
   }

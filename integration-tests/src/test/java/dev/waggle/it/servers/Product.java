@@ -19,7 +19,7 @@ enum Product {
     this.server = server;
   }
 
-  /** Those whose distribution this build has downloaded. */
+  /** Returns the servers whose distribution this build has downloaded. */
   static List<Product> downloaded() {
     return Stream.of(values()).filter(product -> product.zip().isPresent()).toList();
   }

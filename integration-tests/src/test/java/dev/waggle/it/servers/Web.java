@@ -6,7 +6,7 @@ import static dev.waggle.it.servers.Machine.eventually;
 final class Web {
   private Web() {}
 
-  /** Returns when a task runs on each node. */
+  /** Creates the service and waits until a task runs on each node. */
   static void create(Machine manager) {
     manager.docker("network create -d overlay front");
     manager.write("page", "hello");

@@ -10,14 +10,14 @@ import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The root CA, and the nodes' certificates of an hour. */
+/** Rotates the root CA, and checks that nodes renew their one-hour certificates. */
 final class Certificates {
   private static final Duration LIFETIME = Duration.ofHours(1);
 
   /** A node renews when four fifths of the lifetime have passed, at the latest. */
   private static final Duration RENEWED = LIFETIME.multipliedBy(4).dividedBy(5);
 
-  /** For which a run goes on, to see that. */
+  /** How long a run may be extended to observe the renewal. */
   private static final Duration WAIT = Duration.ofMinutes(5);
 
   private static final Pattern EXPIRY =

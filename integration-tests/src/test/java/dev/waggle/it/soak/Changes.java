@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** The events that may cost no request. Each checks its effect, and returns what it has seen. */
+/** The soak events during which no request may fail. Each checks and describes its effect. */
 record Changes(Site site, Shop shop, Images images, Clients clients) {
   private static final int ROLLOUT_FAILED = 3;
 
-  /** A new image and a new config of the proxy. */
+  /** Deploys a new image and a new proxy config. */
   String deploy() {
     Release old = shop.release();
     shop.deploy(new Release(images.nextBuild(), old.token(), old.page() + 1));
     return served();
   }
 
-  /** Of a new image with a new secret. */
+  /** Deploys a new image with a new secret, and rolls back. */
   String rollback() {
     Release old = shop.release();
     shop.deploy(new Release(images.nextBuild(), old.token() + 1, old.page()));
@@ -59,7 +59,7 @@ record Changes(Site site, Shop shop, Images images, Clients clients) {
     return "run " + (before + 1) + " has written its row";
   }
 
-  /** In how many minutes the cron job has written. */
+  /** Returns the number of minutes in which the cron job has written a row. */
   int ticks() {
     return Integer.parseInt(clients.get("/ticks"));
   }
@@ -68,7 +68,7 @@ record Changes(Site site, Shop shop, Images images, Clients clients) {
     awaitLeast();
     clients.surge(true);
     try {
-      // The count first: a task that is being rebalanced runs twice, too.
+      // Check the spec's count first: rebalancing also adds a running task.
       soon("more replicas", () -> assertThat(replicas()).isGreaterThan(Shop.REPLICAS));
       soon("their tasks", () -> assertThat(shop.machinesOf("app")).hasSize(replicas()));
     } finally {
@@ -102,9 +102,9 @@ record Changes(Site site, Shop shop, Images images, Clients clients) {
     }
   }
 
-  /** By that signal. Its containers must run on. */
+  /** Stops the node with the signal and restarts it. Its containers must keep running. */
   String restartNode(int host, String signal) {
-    // A node that is away sends connections to the tasks that it last knew.
+    // Settle first: a stopped node keeps routing to the tasks that it last knew.
     shop.awaitBalanced();
     served();
     Map<String, Integer> tasks = shop.running();

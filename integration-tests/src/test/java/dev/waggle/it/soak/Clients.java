@@ -58,7 +58,7 @@ final class Clients implements AutoCloseable {
     process.getOutputStream().flush();
   }
 
-  /** Until each of these machines has answered some new requests in a row, from that release. */
+  /** Waits until this release has answered several new requests in a row at each machine. */
   void awaitServed(List<Integer> machines, Release release) {
     Instant from = Instant.now();
     Predicate<Request> good = request -> request.ok() && request.text().equals(release.toString());
@@ -77,14 +77,14 @@ final class Clients implements AutoCloseable {
     return all.subList(Math.max(0, all.size() - IN_A_ROW), all.size());
   }
 
-  /** One request beside those of the clients. */
+  /** Sends one GET that is not part of the recorded load. */
   String get(String path) {
     String url = "http://" + hosts.address(1, PORT) + path;
     List<String> curl = List.of("curl", "-fsS", "--noproxy", "*", "-m", "60", url);
     return new Command(hosts.outside(curl), hosts.environment()).run().required();
   }
 
-  /** Afterwards {@link #requests} has all. */
+  /** Stops the clients. Afterwards {@link #requests} is complete. */
   void stop() throws IOException {
     process.getOutputStream().close();
     Threads.join(Duration.ofMinutes(1), reader);

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Compares two measurements. */
+/** Compares two resource measurements to find leaks. */
 record Drift(Measurement before, Measurement after) {
   List<String> violations() {
     List<String> found = new ArrayList<>();

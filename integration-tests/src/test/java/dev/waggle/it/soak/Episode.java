@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An event as it has happened.
+ * One executed soak event.
  *
- * @param end when the swarm was whole again and all clients were served. No outage excuses a later
- *     request, so a generous bound hides nothing of the next event
- * @param outage without one no request may fail
+ * @param end when the swarm had recovered and served all clients. No later request may fail, so a
+ *     generous bound cannot hide failures of the next event
+ * @param outage the allowed outage; if empty, no request may fail
  */
 record Episode(String name, Instant start, Instant end, Optional<Outage> outage) {
   boolean excuses(Request request) {

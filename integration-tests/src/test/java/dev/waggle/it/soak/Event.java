@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * One thing that is done to the swarm.
  *
- * @param chance decides where and how; not negative
+ * @param chance a non-negative random number that picks the target
  */
 record Event(Kind kind, int chance) {
   enum Kind {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Judges what the clients have seen. */
+/** Finds lost rows, and requests that failed outside an allowed outage. */
 record Failures(List<Episode> episodes, List<Request> requests) {
   private static final String ROW = "%-44s %6s %8s %6s %7s %11s %11s";
 
@@ -27,7 +27,7 @@ record Failures(List<Episode> episodes, List<Request> requests) {
     return acknowledged().stream().filter(row -> !stored.contains(row)).toList();
   }
 
-  /** Its last columns: seconds from the fault to the last failed request, and to the bound. */
+  /** Formats a table. The last columns give seconds until the last failure and the bound. */
   List<String> table() {
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The events that may cost requests. Each checks its effect, and is undone whatever it finds. */
+/** The soak events that may fail requests. Each checks its effect and is always undone. */
 final class Faults {
   private final Site site;
   private final Shop shop;
@@ -35,7 +35,7 @@ final class Faults {
     return database;
   }
 
-  /** That of the last event, once. */
+  /** Returns and clears the outage of the last event. */
   Optional<Outage> takeOutage() {
     Optional<Outage> taken = outage;
     outage = Optional.empty();
@@ -46,7 +46,7 @@ final class Faults {
     outage = Optional.of(new Outage(host, host == database, struck, Instant.now()));
   }
 
-  /** All machines at once; their disks lose what was not fsynced. */
+  /** Cuts the power of all machines at once. Their disks lose unsynced writes. */
   String blackout() throws IOException {
     Set<String> tasks = shop.running().keySet();
     Path canary = site.disk(database).resolve("canary");
@@ -66,7 +66,7 @@ final class Faults {
         + " an unsynced file";
   }
 
-  /** The machine stays off until the others do without it. */
+  /** Powers the machine off until the others have taken over its tasks. */
   String powerCut(int host) throws IOException {
     List<Integer> others = site.swarm().allBut(host);
     int asked = others.get(0);
@@ -118,7 +118,7 @@ final class Faults {
     soon("new tasks", () -> assertThat(shop.running().keySet()).noneMatch(tasks::contains));
   }
 
-  /** Costs requests only where the database is. */
+  /** Drains and reactivates a node. Requests may fail only if it runs the database. */
   String drainAndRebalance(int host) {
     Instant struck = Instant.now();
     site.docker("node update --availability drain " + site.name(host));
@@ -139,7 +139,7 @@ final class Faults {
     return "its tasks left, and one of the application came back";
   }
 
-  /** Costs requests only where the database is, which shares the disk. */
+  /** Fills a node's disk. Requests may fail only if the database shares that disk. */
   String fullDisk(int host) throws IOException {
     Path filler = site.disk(host).resolve("filler");
     Instant struck = Instant.now();
@@ -149,7 +149,7 @@ final class Faults {
       assertThat(Command.of("sh", "-c", fill, filler.toString()).run().errors())
           .contains("write error: No space left on device");
       soon("a warning of the disk", () -> assertThat(status(host)).contains("the disk of"));
-      // Some pages of the log, and a run of the cron job.
+      // Long enough for some pages of the Raft log and a run of the cron job.
       for (int write = 0; write < 5; write++) {
         site.docker("node update --label-add full=%s %s".formatted(Instant.now(), site.name(host)));
         Thread.sleep(12_000);

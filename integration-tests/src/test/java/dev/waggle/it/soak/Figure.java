@@ -1,6 +1,6 @@
 package dev.waggle.it.soak;
 
-/** What may leak on a machine. {@code docs/design/soak.md} has the reason for each tolerance. */
+/** A resource that may leak. {@code docs/design/soak.md} has the reason for each tolerance. */
 enum Figure {
   HEAP("heap, KB", 6_000, 8_000, 0),
   THREADS("threads", 10, 10, 0),
@@ -35,7 +35,7 @@ enum Figure {
     return this == HEAP;
   }
 
-  /** By how much it may grow on a machine that has since become the leader, or got the cache. */
+  /** Returns the allowed growth. A new leader and the cache's new host are allowed more. */
   long tolerance(boolean newLeader, boolean newCache) {
     return tolerance + (newLeader ? ofLeader : 0) + (newCache ? ofCache : 0);
   }

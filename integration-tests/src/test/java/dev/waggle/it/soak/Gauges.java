@@ -17,17 +17,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Measures the machines. What it has counted stays in files, so a leak can be found by diff. */
+/** Measures the machines' resources. Saves the details to files, to find a leak by diff. */
 record Gauges(Site site) {
   /**
-   * The least of these counts, since a run of the cron job or a health check comes and goes. Only
-   * each fourth full collection compacts all; the others leave up to 8 MB that count as arrays.
+   * The minimum of this many samples is used, because cron jobs and health checks come and go.
+   * Also, only every fourth full GC compacts fully; the others leave up to 8 MB of filler arrays.
    */
   private static final int SAMPLES = 4;
 
   private static final Duration APART = Duration.ofSeconds(10);
 
-  /** Scripts that print a line for each. They get the JVM's process id. */
+  /** Scripts that print one line per item. They get the JVM's process id. */
   private static final Map<Figure, String> LISTS =
       Map.of(
           Figure.THREADS,
@@ -61,7 +61,7 @@ record Gauges(Site site) {
     return new Measurement(figures, leaders, elections, cache);
   }
 
-  /** From the logs, since a term may be over before anybody asks who leads. */
+  /** Counts each machine's won elections in its log. Polling could miss a short term. */
   private Map<String, Long> elections() throws IOException {
     Map<String, Long> won = new TreeMap<>();
     for (int host : site.swarm().machines()) {

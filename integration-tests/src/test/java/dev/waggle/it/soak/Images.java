@@ -44,7 +44,7 @@ final class Images {
     return builds;
   }
 
-  /** Each has a layer of 1 MB of its own, so images that are never removed show on the disk. */
+  /** Pushes an image with a unique 1 MB layer, so that leaked images show on the disk. */
   private void push(String name, int build) {
     engine
         .shell(

@@ -4,20 +4,20 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A fault that may cost requests, with its bound. {@code docs/design/soak.md} has the reasons.
+ * A fault's window for failed requests. {@code docs/design/soak.md} explains the bounds.
  *
- * @param machine that was struck
- * @param database whether the only database went with it
- * @param healed when its node or engine answered again, or it had room or was active again
+ * @param machine the affected machine
+ * @param database whether that machine runs the only database
+ * @param healed when its node or engine answered again, or it had disk space or was active again
  */
 record Outage(int machine, boolean database, Instant struck, Instant healed) {
-  /** For the other machines to do without the struck one. */
+  /** The time allowed for the other machines to take over. */
   static final Duration FAILOVER = Duration.ofSeconds(60);
 
-  /** For an election, sessions, and the start of containers in their order. */
+  /** The time allowed for an election, new sessions, and the ordered start of containers. */
   static final Duration RECOVERY = Duration.ofSeconds(120);
 
-  /** No request that begins later at that machine may fail. */
+  /** Returns the time after which no new request to that machine may fail. */
   Instant bound(int asked) {
     return database || asked == machine ? healed.plus(RECOVERY) : struck.plus(FAILOVER);
   }

@@ -21,7 +21,7 @@ final class Report {
     Files.writeString(file, "");
   }
 
-  /** With the time of day, by which the nodes' logs are searched. */
+  /** Prints a line with the UTC time, for matching it with the nodes' logs. */
   void progress(String text) {
     print(LocalTime.now(ZoneOffset.UTC).format(DateTimeFormatter.ofPattern("HH:mm:ss ")) + text);
   }
@@ -31,7 +31,7 @@ final class Report {
     lines.forEach(this::print);
   }
 
-  /** The run goes on, so that one violation hides no other. */
+  /** Records a violation. The run continues, so that it can find others. */
   void violation(String text) {
     violations.add(text);
     progress("VIOLATION " + text);

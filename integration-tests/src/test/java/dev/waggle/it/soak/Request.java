@@ -3,14 +3,14 @@ package dev.waggle.it.soak;
 import java.time.Instant;
 
 /**
- * What a client has seen.
+ * One client request and its result.
  *
- * @param machine at whose published port it asked
- * @param row that it wrote, or 0
+ * @param machine the machine whose published port was called
+ * @param row the row that it wrote, or 0
  * @param text the {@link Release} that answered, or the error
  */
 record Request(Instant start, Instant end, int machine, long row, boolean ok, String text) {
-  /** Of a line of {@code clients.py}. */
+  /** Parses a line of {@code clients.py}. */
   static Request parse(String line) {
     String[] words = line.split(" ", 6);
     return new Request(

@@ -36,7 +36,7 @@ final class Schedule {
     return Stream.of(kinds).map(kind -> new Event(kind, 0)).toList();
   }
 
-  /** Each other kind, once. */
+  /** Returns each repeatable kind of event once, in random order. */
   List<Event> nextRound() {
     List<Kind> kinds = new ArrayList<>(REPEATED);
     Collections.shuffle(kinds, random);

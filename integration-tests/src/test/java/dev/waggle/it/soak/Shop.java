@@ -13,7 +13,7 @@ import java.util.UUID;
 
 /** The stack: deploys it, and says where its tasks run. */
 final class Shop {
-  /** The lower end of the application's range: one for each machine. */
+  /** The application's autoscaling minimum: one replica for each machine. */
   static final int REPLICAS = 5;
 
   private final Site site;
@@ -29,7 +29,7 @@ final class Shop {
     deploy(first);
   }
 
-  /** What clients must be served by. */
+  /** Returns the release that must be serving the clients. */
   Release release() {
     return release;
   }
@@ -71,7 +71,7 @@ final class Shop {
     return tasks;
   }
 
-  /** Those of all services but jobs. */
+  /** Returns the machine of each running task of all services except jobs. */
   Map<String, Integer> running() {
     Map<String, Integer> tasks = new TreeMap<>();
     List.of("proxy", "app", "cache", "db").forEach(service -> tasks.putAll(running(service, 1)));
@@ -94,7 +94,7 @@ final class Shop {
         });
   }
 
-  /** After this no policy has a task to start or stop. */
+  /** Waits until the application is balanced, so no policy has a task to start or stop. */
   void awaitBalanced() {
     soon(
         "one task of the application on each machine",

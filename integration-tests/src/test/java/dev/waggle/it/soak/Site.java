@@ -22,14 +22,12 @@ final class Site implements AutoCloseable {
 
   private static final String DISK = "mounted";
 
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only turns a hang into a failure. */
   private static final Duration PATIENCE = Duration.ofMinutes(6);
 
   private final FaultSwarm swarm;
 
-  /**
-   * @param set which machines, from 0 to 9: runs at the same time need different ones
-   */
+  /** Starts the machines of {@code set}, 0 to 9. Concurrent runs need different sets. */
   Site(int set) {
     Hosts hosts = Swarms.hosts(set == 0 ? "soak" : "soak" + (char) ('a' + set), "10.31." + set);
     WaggleSwarm nodes = Swarms.ofWaggle(hosts);
@@ -44,8 +42,8 @@ final class Site implements AutoCloseable {
   }
 
   /**
-   * Images stay off it: an engine does not fsync them, and Waggle cannot help that. So do the
-   * node's logs, whose last lines matter most.
+   * Moves the data directory and volumes to a disk that loses unsynced writes. Images stay off it,
+   * because the engine does not fsync them. So do the logs, to keep their last lines.
    */
   private static void addDisk(Hosts hosts, int host) {
     hosts.addDisk(host, hosts.directory(host).resolve(DISK));
@@ -63,7 +61,7 @@ final class Site implements AutoCloseable {
     return hosts().directory(host).resolve(DISK);
   }
 
-  /** As a service manager does. The engine stops its containers. */
+  /** Sends SIGTERM to the engine, as systemd does. The engine stops its containers. */
   static void stopEngine(Hosts hosts, int host) {
     try {
       String pid = Files.readString(hosts.directory(host).resolve("docker.pid")).strip();
@@ -75,7 +73,7 @@ final class Site implements AutoCloseable {
     }
   }
 
-  /** What grows by design reaches its limit in minutes, so that growth after that is a leak. */
+  /** Lowers retention limits so they are reached in minutes. Any later growth is a leak. */
   void shortenLimits() {
     docker("swarm update --cert-expiry 1h --snapshot-interval 50 --task-history-limit 2");
     waggle("", "settings cleanup=on cleanup-after=1m").required();

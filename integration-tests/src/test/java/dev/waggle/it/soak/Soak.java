@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
-/** One run: plays the schedule, measures twice, and judges. */
+/** One soak run: executes the schedule, measures resources twice, and checks the results. */
 final class Soak {
   private static final Duration WARM_UP = Duration.ofMinutes(10);
   private static final int EXAMPLES = 5;
@@ -70,7 +70,7 @@ final class Soak {
     measure("end");
   }
 
-  /** A follower and a worker, so that the leader and the database can still be struck. */
+  /** Picks a follower and a worker to never restart, so faults can still hit leader and db. */
   private void chooseWitnesses() {
     List<Integer> exposed = List.of(site.swarm().leader(), faults.database());
     for (List<Integer> role : List.of(site.swarm().managers(), site.swarm().workers())) {
@@ -208,7 +208,7 @@ final class Soak {
         .formatted(failures.acknowledged().size(), lost.size(), failures.unexcused().size());
   }
 
-  /** A run may be lost in each minute that an outage touches. */
+  /** Checks the cron job. It may miss a run in each minute that an outage touches. */
   private String judgeCron() {
     long excused =
         episodes.stream()

@@ -38,7 +38,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** The shell around an agent's core: what managers want goes in, what the engine is to do out. */
+/** Drives an agent's real core: feeds it manager messages and runs its effects on the engine. */
 public final class SimAgent {
   private static final long LIST_AGAIN = 1_000;
   private static final long ANSWER_TAKES = 20;
@@ -83,7 +83,7 @@ public final class SimAgent {
     volumes.run(this::hasSession);
   }
 
-  /** For a heartbeat; the real agent finds out sooner. */
+  /** Returns the faults for a heartbeat. The real agent detects them sooner. */
   public NodeFaults faults() {
     if (!host.engine().answers()) {
       absence.failed(host.engine().isGone());
@@ -112,7 +112,7 @@ public final class SimAgent {
     return session.isOpen();
   }
 
-  /** What it knows that its managers want. */
+  /** Returns the assignments that this agent has received. */
   public AssignedWork work() {
     return tasks.work();
   }
@@ -122,7 +122,7 @@ public final class SimAgent {
     run(tasks.assigned(new AssignmentSet(fence, 0, kept, List.of(), List.of()), tick()));
   }
 
-  /** Asks the engine which containers there are; one that does not answer is asked again. */
+  /** Lists the engine's containers periodically, sooner if the engine does not answer. */
   private void list() {
     if (host.engine().answers()) {
       Set<TaskId> known = host.containers().known();
@@ -142,7 +142,7 @@ public final class SimAgent {
         });
   }
 
-  /** Asks the engine what runs, then for each container that may be otherwise than it is known. */
+  /** Lists the running containers, then inspects each one whose state may have changed. */
   void inspectAll() {
     if (host.engine().answers()) {
       Map<TaskId, Boolean> running =
@@ -163,12 +163,12 @@ public final class SimAgent {
     }
   }
 
-  /** What the engine has shown may be otherwise by the time the agent hears of it. */
+  /** Delays an engine response, so that it may be stale when the agent receives it. */
   private void afterAnswer(Runnable heard) {
     host.later(world.engineDice().between(1, ANSWER_TAKES), heard);
   }
 
-  /** Whom its session may ask now. */
+  /** Returns which managers and epochs the next session may use. */
   EpochSteering.Choice steer() {
     if (steering.isReadDue(true, tick())) {
       steering.read(Optional.of(refusals()), host.rejoin().called(), tick());
@@ -186,7 +186,7 @@ public final class SimAgent {
     return new Tick(host.millis(), host.wallClock());
   }
 
-  // --- what its managers want
+  // --- manager messages
 
   void sessionStarted() {
     tasks.sessionStarted();
@@ -195,7 +195,7 @@ public final class SimAgent {
     session.report();
   }
 
-  /** A message of the stream of the session that {@code attempt} opened. */
+  /** Receives a message on the stream of the session that {@code attempt} opened. */
   public void streamed(int attempt, byte[] bytes) {
     if (session.hears(attempt) && !left) {
       told(table.expanded(Wire.managerMessage(bytes)));
@@ -203,10 +203,8 @@ public final class SimAgent {
   }
 
   /**
-   * The swarm has its node no more: it stops and removes all that it has, and asks no more. Not if
-   * that comes from before what it holds.
-   *
-   * @return whether it is so
+   * Handles the node's removal: closes the session and removes all tasks. Returns false, and does
+   * nothing, if the message has a stale fence or a refused epoch.
    */
   boolean removed(ManagerMessage.NodeRemoved told) {
     if (told.fence()
@@ -225,15 +223,15 @@ public final class SimAgent {
     return true;
   }
 
-  /** Its process is told to stop; {@code known} when the managers know. */
+  /** Announces that the process stops. Runs {@code known} once the managers have recorded it. */
   public void stop(Runnable known) {
     session.farewell(Farewell.STOPPING, known);
   }
 
-  /** Its machine shuts down; {@code over} when the process may end. */
+  /** Hands tasks over for a machine shutdown. Runs {@code over} when the process may end. */
   public void handOver(Runnable over) {
     shutsDown = true;
-    faults(); // which corrects its table
+    faults(); // also corrects the network table
     handOver(new Handover(host.millis()), over);
   }
 
@@ -254,7 +252,7 @@ public final class SimAgent {
             });
   }
 
-  /** Its node leaves the swarm by itself. */
+  /** Leaves the swarm, as for {@code docker swarm leave}. */
   public void leave() {
     if (left) {
       return;
@@ -326,7 +324,7 @@ public final class SimAgent {
         host.restartProcess();
       }
       if (host.life() != life) {
-        return; // of this process nothing is left to go on with
+        return; // the process was killed
       }
       run(effect);
     }

@@ -24,15 +24,15 @@ public final class SimContainers {
   private final SortedMap<TaskId, NodeId> owners = new TreeMap<>();
   private final Set<TaskId> jobs = new TreeSet<>();
 
-  /** Whose place a container takes. */
+  /** The service and slot that a container belongs to. */
   public record Slot(ServiceId service, Place place) {}
 
-  /** None yet. New ones get the label of this node. */
+  /** Starts without containers. New containers are labelled with this node. */
   SimContainers(NodeId node) {
     this.node = node;
   }
 
-  // --- what becomes of them
+  // --- changes
 
   /** The container of a task; it is made if there is none. */
   ContainerView make(TaskId task, String id, Slot slot, boolean ofJob) {
@@ -69,7 +69,7 @@ public final class SimContainers {
     owners.remove(task);
   }
 
-  /** All that are here are there from now on, with the labels that they have. */
+  /** Moves all containers, with their labels, to another engine. */
   public void moveTo(SimContainers other) {
     other.containers.putAll(containers);
     other.slots.putAll(slots);
@@ -78,7 +78,7 @@ public final class SimContainers {
     containers.clear();
   }
 
-  // --- what one sees who looks
+  // --- queries
 
   Optional<ContainerView> inspect(TaskId task) {
     return Optional.ofNullable(containers.get(task));
@@ -102,19 +102,19 @@ public final class SimContainers {
     return Optional.ofNullable(slots.get(task));
   }
 
-  /** Whether the container has the label of this node, not of a former self. */
+  /** Returns whether the container has this node's id, not an earlier id of the machine. */
   public boolean isOwn(TaskId task) {
     return node.equals(owners.get(task));
   }
 
-  /** With the label of the node. */
+  /** Returns the tasks whose containers are labelled with this node. */
   Set<TaskId> known() {
     Set<TaskId> known = new TreeSet<>(containers.keySet());
     known.removeIf(task -> !isOwn(task));
     return known;
   }
 
-  /** With the labels of other nodes. */
+  /** Returns the tasks whose containers are labelled with other nodes. */
   public SortedMap<NodeId, Set<TaskId>> beside() {
     SortedMap<NodeId, Set<TaskId>> beside = new TreeMap<>();
     containers

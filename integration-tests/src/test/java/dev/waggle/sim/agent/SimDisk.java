@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What an agent keeps; each store is durable when it returns, as the agent demands. */
+/** An agent's simulated disk. Each write is durable when it returns, as the agent requires. */
 public final class SimDisk {
   private final SortedMap<TaskId, LocalTask> tasks = new TreeMap<>();
   private Optional<Fence> fence = Optional.empty();
@@ -32,10 +32,7 @@ public final class SimDisk {
     tasks.remove(task);
   }
 
-  /**
-   * One task's file has changed bytes, or was written by halves: it is as if it were not there.
-   * That of the fence is kept twice.
-   */
+  /** Drops a random task's file as corrupt. Never the fence, which is stored twice. */
   public Optional<TaskId> damageOne(Dice dice) {
     Optional<TaskId> damaged =
         tasks.isEmpty() ? Optional.empty() : Optional.of(dice.oneOf(List.copyOf(tasks.keySet())));

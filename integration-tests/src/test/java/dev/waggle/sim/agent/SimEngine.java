@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 
 /**
  * A host's container engine: slow, failing at times; containers live on without the agent. Images
- * whose names begin with {@link #CRASHING} give containers that end soon after their start; there
- * are none whose names begin with {@link #MISSING}.
+ * whose names begin with {@link #CRASHING} give containers that end soon after their start; images
+ * whose names begin with {@link #MISSING} do not exist.
  */
 public final class SimEngine {
   public static final String CRASHING = "crashing";
@@ -34,10 +34,10 @@ public final class SimEngine {
   /** The task of a job with such an image takes up to three minutes. */
   public static final String LASTING = "lasting";
 
-  /** What ends at all ends within this. */
+  /** The duration of the slowest container stop. */
   public static final long SLOW_STOP_TAKES = 90_000;
 
-  /** At most, as the others: what calls take that go well, and how long what crashes runs. */
+  /** This and the next constants are upper bounds, in milliseconds. */
   public static final long SLOW_PULL_TAKES = 9_000;
 
   public static final long START_TAKES = 250;
@@ -46,7 +46,7 @@ public final class SimEngine {
 
   private static final long HANGING_POLL = 250;
 
-  /** How probably a job's container is done at each look. */
+  /** The probability, per poll, that a job's container completes. */
   private static final double JOB_DONE = 0.2;
 
   private final Simulation world;
@@ -77,7 +77,7 @@ public final class SimEngine {
     this.images = new SimImages(world, host);
   }
 
-  /** A plugin works on a volume in the order of its calls; returns in how long this one ends. */
+  /** Queues a plugin call behind earlier ones for the volume; returns the time to its end. */
   long afterEarlierCalls(String volume, long takes) {
     return pluginBusyUntil.merge(
             volume, world.now() + takes, (earlier, own) -> Math.max(earlier + 1, own))
@@ -88,17 +88,17 @@ public final class SimEngine {
     return images;
   }
 
-  /** What it has, whether it answers or not. */
+  /** Returns the containers, even while the engine does not answer. */
   public SimContainers containers() {
     return containers;
   }
 
-  /** Empty while it does not answer. */
+  /** Reports the local volumes; empty while the engine does not answer. */
   public Optional<DataReport> report(DataQuery query) {
     return Optional.of(host.volumes().report(host.name(), query)).filter(any -> answers());
   }
 
-  /** Begins an action; its end is told unless the process is gone by then. */
+  /** Begins an action. Calls {@code ended} unless the agent's process has ended by then. */
   public void begin(LocalTask task, TaskAction action, Consumer<StepOutcome> ended) {
     cancelled.remove(task.id());
     long takes = duration(task.id(), action);
@@ -119,17 +119,17 @@ public final class SimEngine {
     }
   }
 
-  /** Answers nobody for so long; the containers run on. */
+  /** Fails all calls for this time. The containers keep running. */
   public void stopFor(long millis) {
     be(Condition.STOPPED, millis);
   }
 
-  /** Takes calls for so long and ends none. */
+  /** Accepts calls for this time without completing them. */
   public void hangFor(long millis) {
     be(Condition.HANGS, millis);
   }
 
-  /** All containers end; after so long it answers again. */
+  /** Stops all containers, and answers again after this time. */
   public void restart(long millis) {
     containers.allEnd();
     be(Condition.GONE, millis);
@@ -163,12 +163,12 @@ public final class SimEngine {
     return condition == Condition.ANSWERS;
   }
 
-  /** Whether it refuses connections, and has kept no container. */
+  /** Returns whether the engine is restarting: it refuses connections and runs nothing. */
   boolean isGone() {
     return condition == Condition.GONE;
   }
 
-  /** For how long it has answered. */
+  /** Returns how long the engine has been answering. */
   public long wellFor() {
     return answers() ? world.now() - backMillis : 0;
   }
@@ -182,12 +182,12 @@ public final class SimEngine {
     stallsUntil = world.now() + millis;
   }
 
-  /** Stops take so long from now on. */
+  /** Fixes the duration of all further stops. */
   public void stopsTake(long millis) {
     stopTakes = Optional.of(millis);
   }
 
-  /** A container that runs is stopped before it is removed. */
+  /** Returns how long the action takes. Removing a running container includes its stop. */
   private long duration(TaskId task, TaskAction action) {
     Dice dice = world.engineDice();
     if (action instanceof TaskAction.Prepare && world.now() < stallsUntil) {
@@ -302,14 +302,14 @@ public final class SimEngine {
     return StepOutcome.done(running);
   }
 
-  /** As the agent asks for it by itself; an engine that does not answer does nothing. */
+  /** Removes a container that has no task. Does nothing while the engine does not answer. */
   void removeStray(TaskId id) {
     if (answers()) {
       containers.remove(id);
     }
   }
 
-  /** Containers end by themselves, those of jobs when they are done; the agent sees it. */
+  /** Randomly crashes, loses or completes running containers, and notifies the agent. */
   public void endSome() {
     for (TaskId id : containers.running()) {
       if (world.faults().strikes(Fault.TASK_CRASHED)) {
@@ -331,7 +331,7 @@ public final class SimEngine {
     tell(id);
   }
 
-  /** Somebody removes a container behind the agent's back. */
+  /** Removes a container as a user's {@code docker rm -f} would. */
   public void lose(TaskId id) {
     world.trace().line(host.name(), "container of " + id.value().substring(0, 8) + " is removed");
     containers.remove(id);
@@ -344,7 +344,7 @@ public final class SimEngine {
     }
   }
 
-  /** What runs stops with the machine; what was made is still there when it is back. */
+  /** Stops all containers. They still exist after the next boot. */
   public void powerOff() {
     world.storage().poweredOff(host);
     containers.allEnd();

@@ -34,9 +34,7 @@ public final class SimGuests {
     this.site = site;
   }
 
-  /**
-   * @param ticket unique in the simulation
-   */
+  /** Creates a container on the network. {@code ticket} must be unique in the simulation. */
   public void create(String ticket, NetworkId network) {
     book.open(ticket, new Attach(network.value(), Optional.empty(), Step.CREATE), world.now());
     await(ticket, network);

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A session's heartbeat stream. As in TCP its lines keep their order, and wait out a cut. So they
- * may arrive together, and after the end of their session or their process.
+ * A session's heartbeat stream. As in TCP its lines keep their order, and are retransmitted during
+ * a partition. So they may arrive together, and after the end of their session or their process.
  */
 final class SimHeartbeatStream {
   private static final long FIRST_RETRY = 200;
@@ -37,7 +37,7 @@ final class SimHeartbeatStream {
     this.managerLife = manager.life();
   }
 
-  /** False if the heartbeat has to go as a request. */
+  /** Returns false if the stream is reset, so the heartbeat must be sent as a request. */
   boolean send(Heartbeat beat) {
     if (!reset) {
       unsent.add(writer.write(beat));

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A host's images of {@link #REGISTRY}, the shell around its agent's sweeper, and the invariants of
+ * A host's images of {@link #REGISTRY}, the driver of its agent's sweeper, and the invariants of
  * clean-up. An image's name is its id. A run without such images has no event of this class.
  */
 public final class SimImages {
@@ -30,7 +30,7 @@ public final class SimImages {
   private final Set<String> present = new TreeSet<>();
   private final Set<String> loaded = new TreeSet<>();
 
-  /** Those that a leader has released since their last use. */
+  /** The images that a leader has reported unused since their last pull. */
   private final Set<String> released = new TreeSet<>();
 
   private ImageNotes saved = ImageNotes.NONE;
@@ -59,7 +59,7 @@ public final class SimImages {
     loaded.add(image);
   }
 
-  /** A leader sends this answer from that state. */
+  /** Records a leader's answer, and checks that no service in its state uses those images. */
   public void sent(ManagerMessage.UnusedImages answer, ClusterState state) {
     for (Service service : state.services().stream().toList()) {
       for (ServiceSpec spec :
@@ -145,7 +145,7 @@ public final class SimImages {
         });
   }
 
-  /** A pull waits meanwhile, as on a real node. */
+  /** Returns whether the image is being removed. A pull must wait, as on a real node. */
   boolean isRemoving(String image) {
     return removing.equals(Optional.of(image));
   }

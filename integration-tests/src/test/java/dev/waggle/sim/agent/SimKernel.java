@@ -28,8 +28,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What a machine's balancers and names are, by the table that was last put into effect. They
- * outlast the process. The table also lies on the disk, where it outlasts the power.
+ * A machine's load balancers and DNS names, from the last applied network table. They survive a
+ * process restart. The table is also on disk, where it survives a power cut.
  */
 public final class SimKernel {
   private final Simulation world;
@@ -39,7 +39,7 @@ public final class SimKernel {
   private Map<Place, ServiceId> leads = Map.of();
   private Map<ServiceId, Set<String>> balanced = Map.of();
 
-  /** An address as packets find it: a new network may have the VNI of a removed one. */
+  /** An address keyed by VNI, not network id: a new network may reuse a removed one's VNI. */
   private record Place(int vni, String ip) {}
 
   public SimKernel(Simulation world, SimHost host) {
@@ -96,12 +96,12 @@ public final class SimKernel {
     check(world.invariants().newest().objects());
   }
 
-  /** Balancers have only addresses that names have, too. */
+  /** Records the service of a DNS address. This covers the load balancers' addresses, too. */
   private void lead(Map<NetworkId, Integer> vnis, NetworkId network, String ip, ServiceId service) {
     Optional.ofNullable(vnis.get(network)).ifPresent(vni -> leads.put(new Place(vni, ip), service));
   }
 
-  /** The addresses of the task to which new connections go from here. */
+  /** Returns the task's addresses that this host sends new connections to. */
   public List<String> balancedTo(Task task) {
     Set<String> all = balanced.getOrDefault(task.serviceId().orElseThrow(), Set.of());
     return NetworkFixtures.addresses(task).stream()
@@ -111,8 +111,8 @@ public final class SimKernel {
   }
 
   /**
-   * No balancer and no name leads to an address that one of these holds for another service. A
-   * swarm that was forced anew may have lost what it had given.
+   * Asserts that no load balancer or DNS name points to an address that these objects hold for
+   * another service. Skipped after a forced new cluster, which may have lost allocations.
    */
   public void check(Stream<StoredObject> holders) {
     if (!leads.isEmpty() && world.log().life() == 1) {

@@ -41,7 +41,7 @@ public final class SimLoad {
     return loads.getOrDefault(service, Use.of(0, 0));
   }
 
-  /** From now on just these agents are of a version that reports nothing. */
+  /** Makes exactly these agents act as an old version that reports no usage. */
   public void oldAgents(List<SimHost> hosts) {
     world.trace().line("operator", "old agents: " + hosts);
     old.clear();
@@ -49,7 +49,7 @@ public final class SimLoad {
   }
 
   /**
-   * Empty also in a run without any load.
+   * Samples the host's usage; empty for an old agent or a run without load.
    *
    * @param before the tasks of the last sample: processor use needs two
    */
@@ -72,7 +72,7 @@ public final class SimLoad {
     return Optional.of(new UsageReport(Use.UNKNOWN, Optional.empty(), tasks));
   }
 
-  /** As behind a load balancer, which knows only what the managers know. */
+  /** Returns a task's share of the load: zero unless the managers know that it runs. */
   private Use share(TaskId id, ServiceId service) {
     List<TaskId> serving =
         world.state().tasksOf(service).stream()

@@ -67,7 +67,7 @@ public final class SimLocalVolumes {
     return filled.getOrDefault(volume, false);
   }
 
-  /** The disk is another node's from now on. */
+  /** Moves all volumes to another node. */
   public void moveTo(SimLocalVolumes other) {
     other.filled.putAll(filled);
     other.writers.putAll(writers);

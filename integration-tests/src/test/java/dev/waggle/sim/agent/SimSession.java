@@ -34,10 +34,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * An agent's side of its sessions, one after the other: does in virtual time what {@link
- * SessionStepper} and {@link StatusReporter} say.
- */
+/** Runs an agent's {@link SessionStepper} and {@link StatusReporter} in virtual time. */
 final class SimSession {
   private static final String PORT = ":2377";
   private static final long BEAT_AGAIN = 50;
@@ -79,7 +76,7 @@ final class SimSession {
     step();
   }
 
-  /** There is none any more, and no other is opened. */
+  /** Closes the session and opens no further one. */
   void close() {
     stepper.close();
     over();
@@ -89,7 +86,7 @@ final class SimSession {
     return session.isPresent();
   }
 
-  /** Begins all that is due, and comes back when more is. */
+  /** Runs all due actions and sets a timer for the next. */
   private void step() {
     SessionAction next = stepper.next(host.millis());
     while (next instanceof SessionAction.Connect || next instanceof SessionAction.Beat) {
@@ -167,7 +164,7 @@ final class SimSession {
     }
   }
 
-  /** A new identity adds its managers to those that the leader has named. */
+  /** Returns the known managers. A changed identity adds its own to the leader's list. */
   private List<ManagerAddress> known() {
     if (!host.home().identity().equals(knownAs)) {
       knownAs = host.home().identity();
@@ -218,7 +215,7 @@ final class SimSession {
     step();
   }
 
-  /** If it does not come its silence is noticed. */
+  /** Requests the assignment stream. If the request is lost, the stream times out. */
   private void askForStream(Session open) {
     world
         .queue()
@@ -239,7 +236,7 @@ final class SimSession {
     return limit.plus(SessionStepper.leeway(agent.table().nodes())).toMillis();
   }
 
-  /** A session whose stream falls silent is broken. */
+  /** Ends the session when its stream has been idle for too long. */
   private void watch(Session open) {
     long silence = withLeeway(SessionStepper.SILENCE);
     host.later(
@@ -253,7 +250,7 @@ final class SimSession {
         });
   }
 
-  /** Whether it is the session that {@code ofAttempt} opened; if so, it has been heard now. */
+  /** Returns whether that attempt's session is current, and if so resets its idle timer. */
   boolean hears(int ofAttempt) {
     Optional<Session> heard = session.filter(s -> s.attempt() == ofAttempt);
     heard.ifPresent(s -> s.heard()[0] = world.now());
@@ -265,12 +262,12 @@ final class SimSession {
     step();
   }
 
-  /** The stream of the session that {@code ofAttempt} opened is at its end. */
+  /** Handles the end of the stream of the session that {@code ofAttempt} opened. */
   void streamEnded(int ofAttempt) {
     ended(ofAttempt, Ending.ENDED);
   }
 
-  /** What came is not what was to be expected: the session begins anew. */
+  /** Restarts the session after an unexpected message. */
   void resync() {
     session.ifPresent(open -> ended(open.attempt(), Ending.ENDED));
   }
@@ -290,11 +287,7 @@ final class SimSession {
     reporter.ended();
   }
 
-  /**
-   * One heartbeat.
-   *
-   * @param again whether it is sent again if no answer comes, as the guard around the real one does
-   */
+  /** Sends a heartbeat. With {@code again} it retries once, as the real agent does. */
   private void beat(Session open, boolean again) {
     Heartbeat beat =
         new Heartbeat(
@@ -352,7 +345,7 @@ final class SimSession {
             () -> beaten.accept(false));
   }
 
-  /** One heartbeat carries it, and it is lost with that one. */
+  /** Returns a usage sample if one is due. It is not resent if its heartbeat is lost. */
   private Optional<UsageReport> sample() {
     if (host.millis() < nextSample) {
       return Optional.empty();
@@ -363,7 +356,7 @@ final class SimSession {
     return sample;
   }
 
-  /** A heartbeat beside those that are due. */
+  /** Sends an extra heartbeat at once. */
   void beatNow() {
     session.ifPresent(open -> beat(open, false));
   }
@@ -378,7 +371,7 @@ final class SimSession {
     return reporter;
   }
 
-  /** Sends what is due, and comes back when more is. */
+  /** Sends the due status updates and sets a timer for the next. */
   void report() {
     reporter
         .next(tasks, host.millis())
@@ -401,7 +394,7 @@ final class SimSession {
     report();
   }
 
-  /** Told whether it was taken, on this host; false also if no answer comes. */
+  /** Sends statuses. {@code answered} runs on this host, with false on refusal or timeout. */
   private void send(Session open, Statuses statuses, Consumer<Boolean> answered) {
     byte[] bytes = Wire.of(statuses);
     world
@@ -421,7 +414,7 @@ final class SimSession {
             () -> answered.accept(false));
   }
 
-  /** Tells who leads why it falls silent, again until that is written or nobody is left. */
+  /** Announces a stop or leave. Retries until it is committed or no manager is left. */
   void farewell(Farewell why, Runnable done) {
     Runnable again =
         () -> host.later(SessionStepper.FAREWELL_AGAIN_MILLIS, () -> farewell(why, done));

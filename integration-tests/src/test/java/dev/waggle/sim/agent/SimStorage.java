@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The storage behind all hosts' plugins, and the invariants of cluster volumes. It refuses nothing,
- * as a shared directory would not.
+ * The storage behind all hosts' plugins, and the invariants of cluster volumes. Like a shared
+ * directory, it enforces no access mode itself.
  */
 public final class SimStorage {
   public static final String PLUGIN = "disks:latest";
@@ -41,7 +41,7 @@ public final class SimStorage {
     this.world = world;
   }
 
-  /** Before the first host starts. Otherwise a run has no event of volumes. */
+  /** Enables cluster volumes. Call it before the first host starts. */
   public void install() {
     installed = true;
   }
@@ -89,7 +89,7 @@ public final class SimStorage {
     }
   }
 
-  /** What the engine would show. */
+  /** Returns whether a running container blocks the order, as the engine would report. */
   boolean isUsed(SimHost host, VolumeOrder order) {
     return users.getOrDefault(order.volume().name(), List.of()).stream()
         .filter(user -> user.host() == host && user.runs())
@@ -100,9 +100,7 @@ public final class SimStorage {
                         && order.holder().equals(Optional.of(user.task())));
   }
 
-  /**
-   * @param task whose binds have the names of volumes as their sources
-   */
+  /** Checks a container start. The sources of the task's mounts are volume names. */
   void started(SimHost host, Task task) {
     if (task.volumes().isEmpty()) {
       return;

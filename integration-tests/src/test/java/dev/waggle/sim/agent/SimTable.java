@@ -56,7 +56,7 @@ public final class SimTable {
     }
   }
 
-  /** What the agent knows better than its table. */
+  /** Corrects the table with local facts: ended tasks, and whether the engine is unusable. */
   void knows(Set<String> nowEnded, boolean nowBlind) {
     if (!nowEnded.equals(ended) || nowBlind != blind) {
       ended = nowEnded;
@@ -85,7 +85,7 @@ public final class SimTable {
     streamed = offered;
   }
 
-  /** A message of the stream as the leader has made it, whether or not the agent will take it. */
+  /** Unpacks a stream message, whether or not the agent will accept it. */
   ManagerMessage expanded(ManagerMessage sent) {
     ManagerMessage message = Packing.expand(sent, streamed);
     if (message instanceof ManagerMessage.Networks news) {
@@ -94,7 +94,7 @@ public final class SimTable {
     return message;
   }
 
-  /** Managers' hosts use the subnet that ingress gets first. */
+  /** Returns the network report. Managers' hosts conflict with ingress's first subnet. */
   public Optional<NetworkReport> report() {
     if (!world.hasNetworks()) {
       return Optional.empty();
@@ -107,7 +107,7 @@ public final class SimTable {
             : report);
   }
 
-  /** Returns false for a change of a table that it does not hold. */
+  /** Applies a table message. Returns false for a delta that precedes the full table. */
   public boolean told(ManagerMessage.Networks sent, Runnable hurry) {
     ManagerMessage.Networks news = sent.kept().isEmpty() ? sent : sent.completedFrom(offered);
     hasWhole |= news.whole();

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * The shell around an agent's {@link NodeVolumes}. A call may be slow, or lose its answer, and it
- * outlives its process. For a volume whose name begins with an action, that call hangs.
+ * Drives an agent's {@link NodeVolumes}. A call may be slow, or lose its answer, and it outlives
+ * its process. For a volume whose name begins with an action, that call hangs.
  */
 final class SimVolumes {
   private final Simulation world;

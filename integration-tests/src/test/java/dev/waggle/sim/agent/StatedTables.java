@@ -35,7 +35,7 @@ public final class StatedTables {
                             .isPresent()));
   }
 
-  /** Every task and service here is on ingress, so every node knows all of them. */
+  /** Compares a table with the state. All tasks are on ingress, so each node has them all. */
   private static boolean fits(NetworkTable table, ClusterState state, NodeId node) {
     Set<NetworkId> networks = new TreeSet<>(state.holdings().everywhere().keys().toList());
     state

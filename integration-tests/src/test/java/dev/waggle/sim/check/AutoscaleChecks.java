@@ -17,14 +17,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Judges each change of a count by the labels and by the true load, which no leader knows. */
+/** Checks each replica change against the labels and the true load, which no leader knows. */
 public final class AutoscaleChecks implements PolicyCheck {
   /** A label in which the operator repeats the count that it sends. */
   public static final String SENT = "sent";
 
   private static final long PAUSE = 60_000;
 
-  /** How long ago the load may have been that a leader sees now. */
+  /** The maximum age of the load that a leader sees. */
   private static final long LAG = 45_000;
 
   private final Simulation world;
@@ -36,7 +36,7 @@ public final class AutoscaleChecks implements PolicyCheck {
   private long electedAt;
   private long changedAt;
 
-  /** Each must occur in some run, or its invariant guards nothing. */
+  /** Cases that must each occur in some run, or their invariants are untested. */
   public enum Seen {
     UP,
     DOWN,
@@ -130,7 +130,7 @@ public final class AutoscaleChecks implements PolicyCheck {
         "shrinks below its need");
   }
 
-  /** With all figures, the count is the need, or up to a tenth less. */
+  /** Returns whether the replica count matches the true load, or is up to a tenth lower. */
   public boolean fits(Service service) {
     double need = need(service, world.load().of(service.id()));
     long count = service.spec().replicas();
@@ -150,7 +150,7 @@ public final class AutoscaleChecks implements PolicyCheck {
     return percent == 0 ? 0 : 100.0 * used.orElseThrow() / reserved.orElseThrow() / percent;
   }
 
-  /** Without its unit; 0 without the label. */
+  /** Returns an autoscale label's number without its unit, or 0 if the label is absent. */
   private static long number(Service service, String name) {
     return Long.parseLong("0" + Step.label(service, "autoscale." + name).replaceAll("\\D", ""));
   }

@@ -8,7 +8,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.Label;
 import dev.waggle.model.task.TaskState;
 
-/** After no entry is a privileged task wanted on a node without consent. */
+/** Checks after each entry that privileged tasks are only on nodes that allow them. */
 final class ConsentChecks {
   private ConsentChecks() {}
 

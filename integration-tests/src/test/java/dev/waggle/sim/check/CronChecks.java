@@ -19,10 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * An instant begins at most one run, and is run or skipped in time. Schedules are "every N
- * minutes".
- */
+/** Checks that each due time of an "every N minutes" job is run once or skipped, in time. */
 final class CronChecks implements PolicyCheck {
   /** A leader notices within this time that its clock was set. */
   private static final long NOTICED_WITHIN = 62_000;
@@ -34,7 +31,7 @@ final class CronChecks implements PolicyCheck {
   /** Instants up to this one have run, were skipped, or are older than the schedule. */
   private final Map<ServiceId, Instant> settled = new HashMap<>();
 
-  /** The runs that the backup has: the lost swarm may have finished them. */
+  /** Each job's iteration in the backup. The lost swarm may have finished that run. */
   private final Map<ServiceId, Long> restored = new HashMap<>();
 
   CronChecks(Simulation world, Set<Met> met) {
@@ -46,7 +43,7 @@ final class CronChecks implements PolicyCheck {
     return Step.label(job, "cron");
   }
 
-  /** The newest instant of the schedule that has come. */
+  /** Returns the schedule's latest due time that is not after {@code now}. */
   private static Optional<Instant> newest(Service job, Instant now) {
     return Optional.of(schedule(job))
         .filter(text -> text.startsWith("*/"))
@@ -154,7 +151,7 @@ final class CronChecks implements PolicyCheck {
     }
   }
 
-  /** Nobody can know of the runs that a lost leader has begun ahead of this clock. */
+  /** Forgets runs ahead of the new leader's clock, since the restored swarm cannot know them. */
   @Override
   public void restored(ClusterState state, Instant now) {
     begun.values().forEach(instants -> instants.removeIf(now::isBefore));

@@ -25,7 +25,7 @@ public final class DataChecks implements PolicyCheck {
   private final Simulation world;
   private final Map<Seen, Integer> seen = new EnumMap<>(Seen.class);
 
-  /** Each must occur in some run, or the invariants guard nothing there. */
+  /** Cases that must each occur in some run, or their invariants are untested. */
   public enum Seen {
     EARLIER_DATA_FOUND,
     SILENT_NODE_AWAITED,
@@ -104,7 +104,7 @@ public final class DataChecks implements PolicyCheck {
     }
   }
 
-  /** The old task's container runs. Notes why, if a successor waits for it. */
+  /** Counts why a successor is waiting for this old task, whose container still runs. */
   private void countWait(Step step, SimHost host, Task old) {
     Service service =
         host.volumes()

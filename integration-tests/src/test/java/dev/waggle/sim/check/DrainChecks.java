@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A drain starts the new task first where the service updates so, and ends in time. */
+/** Checks that a drain honours a service's start-first order and ends in time. */
 final class DrainChecks implements PolicyCheck {
   private static final long LIMIT = MoveSupervisor.DRAIN_LIMIT.toMillis();
 
@@ -83,7 +83,7 @@ final class DrainChecks implements PolicyCheck {
     List<Task> beside = Step.beside(step.before(), old);
     if (!beside.stream().allMatch(DrainChecks::isMove)
         || step.changesSpecOf(step.serviceOf(old).orElseThrow())) {
-      return; // an update has the slot
+      return; // an update is replacing this task
     }
     Optional<Task> next =
         beside.stream().findFirst().flatMap(was -> step.after().tasks().get(was.id()));

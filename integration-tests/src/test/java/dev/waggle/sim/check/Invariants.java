@@ -37,7 +37,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What must hold after every event, whatever goes wrong. */
+/** Checks the invariants that must hold after every simulated event, under any fault. */
 public final class Invariants {
   private final Simulation world;
   private final ReplicaChecks replicas;
@@ -80,11 +80,7 @@ public final class Invariants {
     require(holds, () -> what);
   }
 
-  /**
-   * As the other.
-   *
-   * @param what for words that are dear to find: most of the time nobody reads them
-   */
+  /** Asserts an invariant, and builds the costly message only if it fails. */
   public void require(boolean holds, Supplier<String> what) {
     checks++;
     if (!holds) {
@@ -140,7 +136,7 @@ public final class Invariants {
     }
   }
 
-  /** All objects of the table; in a large swarm those that the entry changed, or their tasks. */
+  /** Returns all objects or, in a large swarm, those that changed or whose tasks did. */
   private <K extends Comparable<K>, V extends StoredObject> List<V> touched(
       Applied entry, Table<K, V> table, Function<Task, Optional<K>> keyOfTask) {
     if (!world.isLarge()) {
@@ -165,7 +161,7 @@ public final class Invariants {
     replicas.compare(manager);
   }
 
-  /** The log ends where this state is: what came after it never was. */
+  /** Forgets everything after this state, because the log was truncated there. */
   public void cutBackTo(ClusterState state) {
     newest = state;
     replicas.forget();
@@ -173,7 +169,7 @@ public final class Invariants {
     starts.cutBackTo(state);
   }
 
-  /** Nothing is known any more of what the managers have. */
+  /** Forgets all recorded state after a restore. */
   public void restored() {
     cutBackTo(ClusterState.empty());
   }
@@ -208,9 +204,8 @@ public final class Invariants {
   }
 
   /**
-   * Of one slot and one spec, no more tasks are ever made than first was asked for and its policy
-   * then allows, however often the leader changes. Only where the policy counts the whole life. A
-   * task of the rebalancer or of a handover is no attempt.
+   * Asserts that a slot gets at most 1 + MaxAttempts tasks per spec, across leader changes. Applies
+   * only to restart policies without a window. Rebalancing and handover tasks do not count.
    */
   private void checkAttempts(Task task) {
     Service service = task.serviceId().flatMap(newest.services()::get).orElseThrow();
@@ -271,13 +266,13 @@ public final class Invariants {
             .anyMatch(move -> live.stream().anyMatch(old -> old.id().equals(move.from())));
   }
 
-  /** In updates or in rollbacks: each has an order of its own. */
+  /** Returns whether the service's update order or its rollback order is start-first. */
   static boolean startsFirst(Service service) {
     return service.spec().updateOrDefault().orderOrDefault() == UpdateOrder.START_FIRST
         || service.spec().rollbackOrDefault().orderOrDefault() == UpdateOrder.START_FIRST;
   }
 
-  /** Where the task stands in its service; in a slot if nobody knows the service any more. */
+  /** Returns the task's slot or node. Assumes a slot if its service no longer exists. */
   public Place placeOf(Task task) {
     return task.serviceId()
         .flatMap(newest.services()::get)
@@ -285,7 +280,7 @@ public final class Invariants {
         .orElseGet(() -> Place.inSlot(task.slot()));
   }
 
-  /** Nobody has told the task to stop, and it is not one of a job that is done. */
+  /** Returns whether the task is neither told to stop nor a completed job task. */
   public static boolean wanted(Task task) {
     return DesiredState.isWanted(task) && !DesiredState.isReached(task);
   }
@@ -312,13 +307,13 @@ public final class Invariants {
         : newest.nodes().size();
   }
 
-  /** A container starts. */
+  /** Called when a container starts. */
   public void started(SimHost host, TaskId id) {
     policies.forEach(check -> check.started(host, id));
     starts.started(host, id);
   }
 
-  /** The agent was told that its report is known. */
+  /** Asserts that the statuses acknowledged to an agent are committed. */
   public void acknowledged(SimHost host, List<TaskStatusUpdate> reported) {
     for (TaskStatusUpdate update : reported) {
       // In a restored state the task may have no node yet, or another.
@@ -333,7 +328,7 @@ public final class Invariants {
     }
   }
 
-  /** At the end: what runs is what is wanted, and nothing else, once slow stops are over. */
+  /** Waits for slow stops, then asserts that exactly the desired tasks run. */
   public void settled(ServiceId service) {
     world.await(
         "end of all that nobody wants",

@@ -31,11 +31,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What must hold of each node's own life. {@link SimGroup} checks the votes. */
+/** Checks the invariants of the node lifecycle. {@link SimGroup} checks the votes. */
 public final class LifecycleChecks {
   private static final Path PAGE = Path.of("../docs/design/node-lifecycle.md");
 
-  /** The manual's table, as "From To". */
+  /** The state transitions that the design page lists, each as "From To". */
   public static final Set<String> DOCUMENTED = documented();
 
   private final Simulation world;
@@ -45,7 +45,7 @@ public final class LifecycleChecks {
     this.world = world;
   }
 
-  /** A row begins with its state, and its last column names those that may follow. */
+  /** Parses the table: a row's first column is a state, and its last the next states. */
   private static Set<String> documented() {
     Pattern row = Pattern.compile("^\\| `([A-Z]\\w+)` \\|.*\\|(.*)\\|$", Pattern.MULTILINE);
     Pattern state = Pattern.compile("`([A-Z]\\w+)`");
@@ -64,7 +64,7 @@ public final class LifecycleChecks {
     }
   }
 
-  /** Those that have happened. */
+  /** Returns the transitions that occurred in this run. */
   public Set<String> transitions() {
     return transitions;
   }
@@ -80,14 +80,14 @@ public final class LifecycleChecks {
     showsMembership(host, node);
   }
 
-  /** A script that sees "inactive" runs init or join, and the gate hides the swarm. */
+  /** A member must never show "inactive": scripts would init, and the gate hide the swarm. */
   public void showsMembership(SimHost host, SimNode node) {
     require(
         host.home().identity().isEmpty() || node.shown().state() != LocalSwarm.State.INACTIVE,
         host + " is a member and looks inactive");
   }
 
-  /** Log files change only while they are closed. */
+  /** Asserts that Raft log files change only while they are closed. */
   public void changes(SimHost host, NodeAction action) {
     boolean ofLog =
         action instanceof Wipe
@@ -98,9 +98,7 @@ public final class LifecycleChecks {
     require(!ofLog || host.manager().isEmpty(), host + " changes the files of an open log");
   }
 
-  /**
-   * The stepper survives a mistake in a flow as it does a full disk. Here it must not go unseen.
-   */
+  /** Fails the run on an unexpected exception, which the stepper would otherwise survive. */
   public void failed(RuntimeException cause) {
     if (!(cause instanceof RejectedException
         || cause instanceof RaftStartException
@@ -117,7 +115,7 @@ public final class LifecycleChecks {
         host + " follows a swarm that it has refused");
   }
 
-  /** After healing: why a node neither works nor says what keeps it; empty if all do. */
+  /** Describes a node that, after healing, neither works nor reports why; empty if none. */
   public Optional<String> unexplained() {
     return world.hosts().stream()
         .flatMap(host -> unexplained(host).map(why -> host + " " + why).stream())
@@ -138,7 +136,7 @@ public final class LifecycleChecks {
     return isAsListed(host, node) ? Optional.empty() : Optional.of("could work, and is " + state);
   }
 
-  /** A node that knows a working manager of its epoch becomes what that swarm lists it as. */
+  /** Checks that a node that knows a working manager of its epoch has its listed role. */
   private boolean isAsListed(SimHost host, SimNode node) {
     Optional<SimLog> log = host.home().identity().map(self -> world.logOf(self.epoch()));
     Optional<Node> listed =

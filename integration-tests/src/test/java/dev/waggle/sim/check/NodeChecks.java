@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What a node has is given out once, and no node is Down that was well all the time. */
+/** Checks that no resource or host port is overbooked, and no healthy node is marked Down. */
 final class NodeChecks {
   private final Simulation world;
   private final Invariants invariants;
@@ -76,9 +76,7 @@ final class NodeChecks {
     return port.publishedPortOrZero() + "/" + port.protocolOrDefault();
   }
 
-  /**
-   * Somebody is taken for Down: within the time that a silent agent is waited for, it was not well.
-   */
+  /** Asserts that a node that is marked Down was unhealthy within the grace period. */
   void checkDown(Node before, Node after) {
     if (world.maySplit()
         || before.status().state() == NodeState.DOWN

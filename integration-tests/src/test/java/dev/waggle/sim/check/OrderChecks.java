@@ -21,8 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * A release gets no node and stops no task until its dependencies are ready, and waits no longer.
- * There is one stack, and each deploy gives all its images a new tag.
+ * Checks that a new spec starts and stops no task until its dependencies are ready, and waits no
+ * longer. There is one stack, and each deploy gives all its images a new tag.
  */
 final class OrderChecks implements PolicyCheck {
   private static final long QUIET = 10_000;
@@ -36,7 +36,7 @@ final class OrderChecks implements PolicyCheck {
   /** The dependencies that the release's deploy has yet to write. */
   private final Map<Release, Set<String>> unwritten = new HashMap<>();
 
-  /** For how many polls a service has waited for nothing, under one leader and without a write. */
+  /** The polls that a service has waited needlessly, since the last election or write. */
   private final Map<ServiceId, Long> idle = new HashMap<>();
 
   private long lastWrite;
@@ -132,7 +132,7 @@ final class OrderChecks implements PolicyCheck {
     } else if (!service.spec().isJob() && !before.map(Release::of).equals(Optional.of(release))) {
       cleared.add(release); // a rollback is not held
     }
-    // A rollback that leaves no previous spec may be no client's write.
+    // A change that leaves no previous spec may be an automatic rollback.
     if (before.isEmpty() || service.previousSpec().isPresent()) {
       lastWrite = step.now();
     }
@@ -154,7 +154,7 @@ final class OrderChecks implements PolicyCheck {
                     .isPresent());
   }
 
-  /** The jobs that others depend on have one task. */
+  /** Returns whether a dependency is ready. Assumes that such a job has one task. */
   private static boolean isReady(ClusterState state, Service service, Predicate<Task> counts) {
     return state.tasksOf(service.id()).stream()
         .filter(
@@ -190,7 +190,7 @@ final class OrderChecks implements PolicyCheck {
       if (service.hold().isPresent() || !waiting.isEmpty()) {
         met.add(Met.SPEC_HELD);
         long waited = idle.merge(service.id(), 1L, Long::sum) * PolicyChecks.POLL;
-        // A lost proposal begins the quiet time anew.
+        // A lost proposal restarts the quiet period.
         invariants.require(
             waited <= 2 * QUIET + REACTS_WITHIN,
             () -> service.name() + " waits though all are ready");

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What holds of secrets and configs in every committed state. Bytes never change under an id, so a
- * task that finds the id of its spec ({@link SecretReach}) starts with that spec's bytes.
+ * Checks secrets and configs in every committed state. Bytes never change under an id, so a task
+ * that finds the id of its spec ({@link SecretReach}) starts with that spec's bytes.
  */
 final class PayloadChecks {
   private final Invariants invariants;

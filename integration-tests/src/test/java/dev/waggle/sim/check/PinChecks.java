@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Between two changes by an operator, pinned tasks start with one volume on one node only. */
+/** Checks that a pinned volume is used on only one node, until an operator moves it. */
 public final class PinChecks implements PolicyCheck {
   public static final String PIN = "dev.waggle.volume.";
 
   private final Invariants invariants;
   private final Set<Met> met;
 
-  /** Where a container has written to the volume. */
+  /** The node on which each volume has been written. */
   private final Map<String, NodeId> data = new HashMap<>();
 
   private final Map<TaskId, Use> uses = new HashMap<>();
@@ -87,13 +87,13 @@ public final class PinChecks implements PolicyCheck {
     }
   }
 
-  /** The operator has copied the volume there. */
+  /** Records that the operator has copied the volume to this node. */
   public void copied(String volume, NodeId to) {
     uses.values().removeIf(use -> use.volume().equals(volume));
     data.put(volume, to);
   }
 
-  /** Pins that are newer than the backup are lost with all else. */
+  /** Forgets the pins that are newer than the backup. */
   @Override
   public void restored(ClusterState state, Instant now) {
     data.entrySet().removeIf(pin -> !holders(state, pin.getKey()).contains(pin.getValue()));

@@ -8,17 +8,17 @@ import java.time.Instant;
 
 /** The invariants of one policy. They read labels and tasks, and ask none of the deciders. */
 public interface PolicyCheck {
-  /** A leader that works has done what was due so long ago. */
+  /** The time within which a working leader must act on anything that is due. */
   long REACTS_WITHIN = 5_000;
 
   void applied(Step step);
 
-  /** Each second, while this leader has been able to decide for {@link #REACTS_WITHIN}. */
+  /** Called each second once this leader has been able to decide for {@link #REACTS_WITHIN}. */
   default void poll(SimManager leader) {}
 
-  /** A container starts. */
+  /** Called when a container starts. */
   default void started(SimHost host, TaskId task) {}
 
-  /** The swarm goes on from a backup, on a manager with this wall clock. */
+  /** Called after a restore, with the wall clock of the restored manager. */
   void restored(ClusterState state, Instant now);
 }

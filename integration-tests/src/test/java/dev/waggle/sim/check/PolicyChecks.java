@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The checks of all policies, and what they have met. */
+/** Runs the checks of all policies, and records which cases occurred. */
 public final class PolicyChecks {
   private static final long TICK = 100;
   static final long POLL = 1_000;
@@ -21,7 +21,7 @@ public final class PolicyChecks {
   private long term;
   private long worksSince;
 
-  /** Each must occur in some run, or its invariant guards nothing. */
+  /** Cases that must each occur in some run, or their invariants are untested. */
   public enum Met {
     MOVE_FINISHED,
     MOVE_FAILED,

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** A move is asked for, makes things better, keeps its budgets, and costs no running task. */
+/**
+ * Checks that each rebalancing move is enabled, improves the spread, keeps its limits, and never
+ * reduces the running tasks.
+ */
 public final class RebalanceChecks implements PolicyCheck {
   private static final long STEADY = 60_000;
   private static final long PAUSE = 10_000;
@@ -38,7 +41,7 @@ public final class RebalanceChecks implements PolicyCheck {
   private final Map<ServiceId, Long> lastEnd = new HashMap<>();
   private final Map<Spot, Long> restsUntil = new HashMap<>();
 
-  /** Where a move was called off or a task has failed: nobody must go there. */
+  /** Where a move was cancelled or a task failed. The rebalancer may avoid these targets. */
   private final Set<Spot> doubtful = new HashSet<>();
 
   private record Spot(Optional<ServiceId> service, Optional<NodeId> node) {
@@ -162,7 +165,7 @@ public final class RebalanceChecks implements PolicyCheck {
     state.nodes().keys().forEach(node -> steadySince.put(node, state.clusterMillis()));
   }
 
-  /** A move that is under way, or one that would be better. Each task must fit on each node. */
+  /** Describes an open or still useful move, if any. Assumes each task fits each node. */
   public Optional<String> unrest(ClusterState state) {
     List<Task> all =
         state.services().stream()

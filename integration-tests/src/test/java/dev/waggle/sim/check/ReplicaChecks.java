@@ -6,12 +6,9 @@ import dev.waggle.sim.manager.StateHash;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Equal state at equal index on every manager, whether by entries or by snapshot. */
+/** Checks that all managers have the same state at the same log index. */
 final class ReplicaChecks {
-  /**
-   * How often whole states are compared, too, which is dear: a hash knows of nothing that the
-   * events of an entry do not tell.
-   */
+  /** The interval of the costly full comparison. The hash sees only an entry's events. */
   private static final int WHOLE_EVERY = 32;
 
   private final Invariants invariants;
@@ -42,7 +39,7 @@ final class ReplicaChecks {
     invariants.require(equal, () -> "states differ at index " + index + " on " + manager.host());
   }
 
-  /** The log was cut, and may have other entries at the same indexes. */
+  /** Clears the hashes after a log truncation, since indexes will be reused. */
   void forget() {
     hashes.clear();
     digests.clear();

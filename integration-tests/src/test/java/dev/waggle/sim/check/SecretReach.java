@@ -39,7 +39,7 @@ public final class SecretReach {
     this.world = world;
   }
 
-  /** After each message: what the node knows is what its tasks name. */
+  /** Asserts after each message that the node has only the secrets and configs of its tasks. */
   public void told(SimHost host, AssignedWork work) {
     work.tasks().values().forEach(task -> checkLogin(host, task));
     Set<String> secrets =
@@ -92,7 +92,7 @@ public final class SecretReach {
         .collect(Collectors.toSet());
   }
 
-  /** Before a container is started: all that it needs is there. */
+  /** Asserts before a container start that its secrets and configs are present. */
   public void begins(SimHost host, LocalTask task, TaskAction action, AssignedWork work) {
     if (!(action instanceof TaskAction.Start)) {
       return;

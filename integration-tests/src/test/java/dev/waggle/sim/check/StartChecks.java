@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What must be so when a container starts. */
+/** Checks the invariants of a container start. */
 final class StartChecks {
   private static final String OVERDUE = "did not report in time that it stopped";
   private static final long STOPS_WITHIN = ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.toMillis();
@@ -39,8 +39,8 @@ final class StartChecks {
   }
 
   /**
-   * Notes since when tasks are there, since when nobody wants them, and which are overdue: that is
-   * shown until the agent has something new to report.
+   * Records when each task was created and told to stop, and whether its stop was overdue. The
+   * state shows the latter only until the agent's next report.
    */
   void changed(ClusterEvent event) {
     if (event.after().orElse(null) instanceof Task task) {
@@ -62,7 +62,7 @@ final class StartChecks {
     toldToStop.putIfAbsent(task.id(), invariants.newest().clusterMillis());
   }
 
-  /** Nobody knows any more what was wanted after this state. */
+  /** Forgets the decisions after this state, because the log was truncated there. */
   void cutBackTo(ClusterState state) {
     made.keySet().stream().filter(id -> !state.tasks().contains(id)).forEach(overdue::add);
     unwanted.keySet().removeIf(id -> state.tasks().get(id).filter(Invariants::wanted).isPresent());
@@ -84,7 +84,7 @@ final class StartChecks {
     isAlone(host, id);
   }
 
-  /** It was wanted when this process of the agent's was there to hear it, or later. */
+  /** Asserts that the task was not already told to stop when this agent process started. */
   private void wasWanted(SimHost host, TaskId id) {
     Optional<Long> since = Optional.ofNullable(unwanted.get(id));
     invariants.require(
@@ -93,13 +93,11 @@ final class StartChecks {
   }
 
   /**
-   * No other of its slot may run but the one that it was moved from, unless one of the two machines
-   * was taken for Down since the task was made, so that the leader could not know, or the slot has
-   * shown that the other is overdue, or the service starts first: then it waits for nobody, and
-   * those told to stop before may take their time. Nobody hears how a task of a removed node ends:
-   * it is given the time to stop, and no more; and none if the node was Down. What a former self of
-   * a machine left is told to stop when its node is removed. How many of them are wanted is checked
-   * at every entry.
+   * Asserts that no other container of the task's slot runs. Exceptions: the task was moved from
+   * the other; either machine was marked Down since the task was created; the other's stop is
+   * reported overdue; the service is start-first; or the other belongs to an earlier node id of its
+   * machine. A removed node reports nothing, so its task is ignored after the stop grace period, or
+   * at once if the node was Down. {@link Invariants} checks the number of desired tasks.
    */
   private void isAlone(SimHost host, TaskId id) {
     Optional<SimContainers.Slot> slot = host.containers().slotOf(id);
@@ -154,7 +152,7 @@ final class StartChecks {
     return lastDown.getOrDefault(host.id(), -1L) >= made.getOrDefault(task, Long.MAX_VALUE);
   }
 
-  /** Or was when it was removed. */
+  /** Returns whether the node is Down, or was when it was removed. */
   private boolean isDown(SimHost host) {
     return downAtLast.contains(host.id());
   }

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What one entry has done. */
+/** The effect of one log entry. */
 public record Step(ClusterState before, ClusterState after, List<ClusterEvent> events) {
   /** Cluster time. */
   long now() {
     return after.clusterMillis();
   }
 
-  /** The objects of this kind that it has made or changed. */
+  /** Returns the objects of this kind that the entry created or changed. */
   <T> List<T> put(Class<T> kind) {
     return events.stream()
         .flatMap(event -> event.after().stream())
@@ -27,7 +27,7 @@ public record Step(ClusterState before, ClusterState after, List<ClusterEvent> e
         .toList();
   }
 
-  /** The tasks of which this holds now, and did not before. */
+  /** Returns the tasks that match after the entry and did not match before it. */
   List<Task> became(Predicate<Task> so) {
     return put(Task.class).stream()
         .filter(task -> so.test(task) && before.tasks().get(task.id()).filter(so).isEmpty())
@@ -42,7 +42,7 @@ public record Step(ClusterState before, ClusterState after, List<ClusterEvent> e
     return became(task -> !task.state().isBefore(TaskState.ASSIGNED) && Invariants.wanted(task));
   }
 
-  /** Tasks that run on a node that is not lost, and are told to stop in a slot that stays. */
+  /** Returns the running tasks on live nodes whose desired state became SHUTDOWN. */
   List<Task> stopped() {
     return became(task -> task.desiredState() == TaskState.SHUTDOWN).stream()
         .filter(
@@ -78,7 +78,7 @@ public record Step(ClusterState before, ClusterState after, List<ClusterEvent> e
         .isPresent();
   }
 
-  /** The other wanted tasks of its slot. */
+  /** Returns the other desired tasks in the task's slot. */
   static List<Task> beside(ClusterState state, Task task) {
     return state.tasksOf(task.serviceId().orElseThrow()).stream()
         .filter(other -> other.slot() == task.slot() && !other.id().equals(task.id()))

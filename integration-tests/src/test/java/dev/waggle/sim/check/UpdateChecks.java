@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** An update keeps its pace, and only an update is rolled back. */
+/** Checks an update's parallelism, and that only an update is rolled back automatically. */
 final class UpdateChecks {
   private final Invariants invariants;
   private final Map<String, Long> foundUndecided = new TreeMap<>();
@@ -28,8 +28,8 @@ final class UpdateChecks {
   }
 
   /**
-   * An update works on no more slots at a time than it may, but for those that it found so when it
-   * began, and those for which there was no node when it took them.
+   * Asserts that an update keeps its parallelism. Slots that were already starting when it began,
+   * and slots without a suitable node, may exceed it.
    */
   void checkPace(ClusterState before, Service service) {
     UpdateRun run = service.bookkeeping().updateRun().orElseThrow();
@@ -68,7 +68,7 @@ final class UpdateChecks {
     return service.id() + "." + run.number() + "." + Place.of(service, task);
   }
 
-  /** Whether a task that could have gone on was stopped for this one. */
+  /** Returns whether this task replaces one that was stopped on a usable node. */
   private boolean isOwed(Task task) {
     ClusterState state = invariants.newest();
     Optional<TaskId> stopped = task.bookkeeping().awaits();
@@ -80,7 +80,7 @@ final class UpdateChecks {
             .isEmpty();
   }
 
-  /** Only an update is rolled back, and only once. */
+  /** Asserts that an automatic rollback starts only from the state UPDATING. */
   void checkRollback(Service before, Service after) {
     boolean goesBackByItself =
         !before.updateStatus().equals(after.updateStatus())

@@ -26,9 +26,9 @@ import dev.waggle.sim.world.SimHost;
 import dev.waggle.sim.world.Simulation;
 import java.util.Optional;
 
-/** Performs the lifecycle's actions on a simulated machine. Each may fail, or be its last. */
+/** Performs lifecycle actions. Each may fail, and the process may be killed after it. */
 public final class SimActions {
-  /** So long a learner waits for the first response on the Raft port. */
+  /** How long a learner waits for the first response on the Raft port. */
   private static final long UNANSWERED = 8_000;
 
   private final Simulation world;
@@ -134,7 +134,7 @@ public final class SimActions {
         && self.stage() == Stage.ISSUED
         && self.epoch().count() > 1
         && self.seat().orElseThrow().isAlone()) {
-      world.discardLog(self.epoch()); // of a restore that has not ended, and has promised nothing
+      world.discardLog(self.epoch()); // from an unfinished restore, which acknowledged nothing
     }
     SimLog log = world.logOf(self.epoch());
     if (stored.isEmpty() && log.size() == 0) {

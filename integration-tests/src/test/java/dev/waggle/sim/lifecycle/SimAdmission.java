@@ -36,7 +36,7 @@ import java.util.function.Function;
  * ones; a certificate is only its two dates.
  */
 public record SimAdmission(Simulation world, SimManager leader, SimHost caller) {
-  /** More than two simulated clocks differ. */
+  /** Exceeds the largest difference between two simulated clocks. */
   private static final Duration BACK_DATED = Duration.ofDays(3);
 
   public static NodeCredentials sign(Simulation world, SimHost by) {

@@ -27,12 +27,12 @@ import java.util.function.Function;
 record SimCalls(Simulation world, SimHost host) {
   private static final long SHORT = 1_500;
 
-  /** What happens on the machine that is called. */
+  /** The handler that runs on the called machine. */
   interface AtHost<A> {
     void serve(SimHost called, Consumer<Optional<A>> reply);
   }
 
-  /** What happens on the leader. */
+  /** The handler that runs on the leader. */
   interface AtLeader<A> {
     void serve(SimAdmission leader, Consumer<Optional<A>> reply);
   }
@@ -53,7 +53,7 @@ record SimCalls(Simulation world, SimHost host) {
             () -> host.later(SHORT, none));
   }
 
-  /** Through these managers in turn, until one grants it. A leader asks itself. */
+  /** Calls the leader through each manager until one succeeds. A leader calls itself. */
   <A> void toLeader(List<String> managers, AtLeader<A> call, Consumer<Optional<A>> then) {
     boolean leads = host.manager().filter(SimManager::isLeading).isPresent();
     inTurn(leads ? List.of(host.listeners().advertise()) : managers, call, then);

@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** What the lifecycle reads of a simulated machine. */
+/** The {@link NodeFacts} of a simulated machine. */
 record SimFacts(Simulation world, SimHost host) implements NodeFacts {
 
   @Override

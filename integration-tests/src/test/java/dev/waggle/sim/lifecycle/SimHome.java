@@ -23,7 +23,7 @@ import dev.waggle.protocol.RaftSeat;
 import dev.waggle.sim.manager.SimLog;
 import java.util.Optional;
 
-/** What the lifecycle keeps on a machine's disk. Each change is atomic and durable. */
+/** A node's simulated data directory. Each change is atomic and durable. */
 public final class SimHome {
   private Optional<NodeIdentity> identity = Optional.empty();
   private Optional<NodeCredentials> credentials = Optional.empty();
@@ -47,7 +47,7 @@ public final class SimHome {
       return of;
     }
 
-    /** It reaches at least so far. */
+    /** Returns the last applied state. The log may hold later entries. */
     public ClusterState applied() {
       return applied;
     }
@@ -99,7 +99,7 @@ public final class SimHome {
     return locked;
   }
 
-  /** Until the next unlock. */
+  /** Locks a member's directory until the next unlock, as autolock does. */
   public void lock() {
     locked = identity.isPresent();
   }

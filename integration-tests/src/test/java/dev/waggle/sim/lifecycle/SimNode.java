@@ -60,7 +60,7 @@ public final class SimNode {
     return status.state();
   }
 
-  /** As {@code docker info} shows it. */
+  /** Returns the swarm status that {@code docker info} shows. */
   public LocalSwarm shown() {
     return status.describe(facts);
   }
@@ -83,7 +83,7 @@ public final class SimNode {
     tell(new NodeEvent.Requested(clients, request));
   }
 
-  /** An event from within a step waits for that step's end. */
+  /** Delivers an event. An event raised during a step is queued until that step ends. */
   public void tell(NodeEvent event) {
     inbox.add(event);
     if (isStepping) {
@@ -118,7 +118,7 @@ public final class SimNode {
     // A cancelled query may have been sent already, so here each runs to its end.
   }
 
-  /** Takes the end of an action or a query. */
+  /** Receives the result of an action or a query. */
   final class Job {
     private final long number;
 

@@ -55,7 +55,7 @@ public final class SimRejoin {
     lastLeader = Optional.of(new Heard(epoch, host.wallClock(), host.bootId()));
   }
 
-  /** For the life of the process. */
+  /** Polls until the process ends. */
   public void poll() {
     called()
         .filter(any -> host.listens())
@@ -66,9 +66,7 @@ public final class SimRejoin {
     host.later(POLL, this::poll);
   }
 
-  /**
-   * It never notes a rival, as if the old managers were behind a firewall: only the nodes guard.
-   */
+  /** Calls the absent nodes. Never detects old managers, so only the nodes' checks apply. */
   private void callAll(SimManager leader) {
     for (Node absent : CallList.absent(leader.state(), host.wallClock())) {
       Optional<Instant> at = CallList.restoration(leader.state()).orElseThrow().restoredAt();

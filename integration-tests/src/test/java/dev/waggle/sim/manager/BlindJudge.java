@@ -5,7 +5,7 @@ import dev.waggle.manager.core.state.decision.SoftState;
 import dev.waggle.sim.world.Bug;
 import java.util.Optional;
 
-/** Looks at the clock as if it had never stood still: {@link Bug#OWN_PAUSE_COUNTED}. */
+/** Hides the leader's own pauses from its failure detector: {@link Bug#OWN_PAUSE_COUNTED}. */
 final class BlindJudge implements SoftState {
   private static final long OFTEN = 500;
 

@@ -13,7 +13,7 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Simulation;
 
-/** Makes the planted mistakes against pinned data, after the real deciders have had their turn. */
+/** Injects the planted bugs about pinned volumes. Runs after the real deciders. */
 record DataMistakes(Simulation world) implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {

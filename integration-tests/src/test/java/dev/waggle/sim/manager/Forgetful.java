@@ -8,7 +8,7 @@ import dev.waggle.model.task.TaskState;
 import dev.waggle.sim.world.Bug;
 import java.util.List;
 
-/** Once a term, forgets what has ended: {@link Bug#RESTARTS_FORGOTTEN}. */
+/** Removes the finished tasks once per term: {@link Bug#RESTARTS_FORGOTTEN}. */
 final class Forgetful implements Decider {
   private boolean due;
 

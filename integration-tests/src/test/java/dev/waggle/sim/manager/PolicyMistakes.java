@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** Makes the planted mistakes against policies, before the real deciders have their turn. */
+/** Injects the planted bugs about policies. Runs before the real deciders. */
 record PolicyMistakes(Simulation world) implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {

@@ -9,7 +9,7 @@ import dev.waggle.sim.world.Bug;
 import dev.waggle.sim.world.Simulation;
 import java.time.temporal.ChronoUnit;
 
-/** Makes the planted mistakes against autoscaling, after the real deciders have had their turn. */
+/** Injects the planted bugs about autoscaling. Runs after the real deciders. */
 record ScalingMistakes(Simulation world) implements Decider {
   @Override
   public void decide(Draft draft, DecisionContext context) {

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Who takes part in one log: its voters by raft id, and the processes that have it open. */
+/** The members of one log: its voters by raft id, and the processes that have it open. */
 public final class SimGroup {
   private final Simulation world;
   private final Map<String, Voter> voters = new LinkedHashMap<>();
   private final Map<SimHost, String> open = new LinkedHashMap<>();
 
-  /** With the log files that it has acknowledged entries from. */
+  /** A voter, and the log files that hold the entries it has acknowledged. */
   private record Voter(SimHost host, SimHome.StoredLog files) {}
 
   SimGroup(Simulation world) {
@@ -59,12 +59,12 @@ public final class SimGroup {
     return open.containsKey(host);
   }
 
-  /** Whether they are up or not. */
+  /** Returns all voters, including those that are down. */
   public List<SimHost> voters() {
     return voters.values().stream().map(Voter::host).toList();
   }
 
-  /** Whether it has the log open under a raft id that votes. */
+  /** Returns whether the host has the log open under a raft id that votes. */
   public boolean votesNow(SimHost host) {
     return voters.containsKey(open.get(host));
   }
@@ -96,7 +96,7 @@ public final class SimGroup {
     return heardBy(host).size() * 2 > voters.size();
   }
 
-  /** Whether enough others do not stand still, to elect one of them. */
+  /** Returns whether the other unpaused voters are a majority, and so can elect a leader. */
   boolean canReplace(SimHost leader) {
     long others =
         open.keySet().stream().filter(v -> v != leader && votesNow(v) && !v.isPaused()).count();

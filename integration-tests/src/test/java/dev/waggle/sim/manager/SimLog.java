@@ -29,13 +29,13 @@ public final class SimLog {
   private static final int SNAPSHOT_LAG = 40;
   private static final long POLL = 100;
 
-  /** A leader that hears no majority is deposed within this time. */
+  /** A leader that reaches no majority is deposed within this time. */
   public static final long MISSED_WITHIN = RaftTuning.DEFAULT.silence().toMillis();
 
   /** After a leader is gone the next one is there within this time. */
   public static final long ELECTED_WITHIN = 2_000;
 
-  /** Each manager has been heard again within this time by those that it reaches. */
+  /** The interval at which a manager refreshes which other managers it reaches. */
   public static final long HEARD_EVERY = HeardByLog.EVERY_MILLIS;
 
   /** One committed entry; empty bytes are a leader's first entry. */
@@ -67,7 +67,7 @@ public final class SimLog {
       return bytes.length == 0;
     }
 
-    /** What the bytes say; replicas share it, since nobody can change it. */
+    /** Returns the decoded transaction. It is immutable, so the replicas share it. */
     Transaction transaction() {
       if (decoded.isEmpty()) {
         decoded = Optional.of(EntryCodec.decode(bytes));
@@ -103,17 +103,16 @@ public final class SimLog {
     return group;
   }
 
-  /** Which life of the swarm it is of: the number of the epoch. */
   public long life() {
     return epoch.count();
   }
 
-  /** Members, whether they are up or not. */
+  /** Returns all voters, including those that are down. */
   public List<SimHost> voters() {
     return group.voters();
   }
 
-  /** Begins with what one member has of an earlier log: up to this index, and perhaps more. */
+  /** Starts with a prefix of an earlier log that reaches at least this index. */
   public void beginWith(SimLog earlier, long index) {
     first = earlier.first;
     entries.addAll(
@@ -130,7 +129,7 @@ public final class SimLog {
     }
   }
 
-  /** The leader that this member hears. */
+  /** Returns the leader, if this member can reach it. */
   public Optional<SimHost> leaderOf(SimHost member) {
     return leader.filter(l -> group.isOpen(member) && lets(l, member));
   }
@@ -172,7 +171,7 @@ public final class SimLog {
     return term;
   }
 
-  // --- who leads
+  // --- elections
 
   private void poll() {
     if (leader
@@ -188,7 +187,7 @@ public final class SimLog {
     world.queue().after(POLL, this::poll);
   }
 
-  /** The leader is deposed; it may believe for some time yet that it leads. */
+  /** Deposes the leader, which notices only after {@code unawareFor} milliseconds. */
   private void lose(long unawareFor) {
     SimHost old = leader.orElseThrow();
     world.trace().line(old.name(), "deposed in term " + term);
@@ -214,12 +213,12 @@ public final class SimLog {
     }
   }
 
-  /** The leader is deposed and does not notice for so long. */
+  /** Deposes the leader, which notices only after this time. */
   public void deposeUnaware(long millis) {
     lose(millis);
   }
 
-  /** The log is that of a backup again, in whose term nobody had been elected since. */
+  /** Truncates the log to a backup, and resets the term to the backup's. */
   public void restore(Backup backup) {
     leader = Optional.empty();
     leaderlessSince = world.now();
@@ -228,7 +227,7 @@ public final class SimLog {
     fetching.clear();
   }
 
-  /** What a backup of a manager's log has kept. */
+  /** The size and term of the log when a backup was taken. */
   public record Backup(long size, long term) {}
 
   public Backup backup() {
@@ -290,7 +289,7 @@ public final class SimLog {
     from.later(dice.between(1, 6), () -> commit(from, asked, bytes, done));
   }
 
-  /** A leader appends what it was given when it led before: the library does not ask. */
+  /** Appends a re-elected leader's proposal of an earlier term, as the Raft library would. */
   private void tooLate(SimHost from, long asked, byte[] bytes, Consumer<Outcome> done) {
     boolean leadsAnew = term > asked && leader.filter(l -> l == from).isPresent();
     if (!leadsAnew || bytes.length == 0 || !group.hasMajority(from)) {
@@ -357,7 +356,7 @@ public final class SimLog {
 
   // --- followers
 
-  /** Lets a replica come nearer to the end of the log, if it can hear of it. */
+  /** Schedules a follower's catch-up, if it can reach the leader. */
   private void feed(SimHost host) {
     Optional<SimManager> manager = host.manager();
     boolean reached = leaderOf(host).filter(l -> l != host).isPresent();
@@ -385,7 +384,7 @@ public final class SimLog {
       world.faults().happened(Fault.SNAPSHOT_INSTALLED);
       replica.install(EntryCodec.decodeSnapshot(source.get().snapshot()));
     }
-    // One that is far behind passes through old states, and its node acts on them.
+    // A lagging follower passes through old states, and its node acts on them.
     boolean partly = world.faults().threatens(Fault.FOLLOWER_LAGS);
     applyUpTo(partly ? dice.between(replica.appliedIndex(), size()) : size(), replica);
   }

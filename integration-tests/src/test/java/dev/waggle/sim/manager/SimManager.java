@@ -108,7 +108,7 @@ public final class SimManager {
     return inOrder;
   }
 
-  /** Takes its first turn; from then on it takes one when something happens, or is due. */
+  /** Runs the first turn of the control loop. Events and deadlines trigger later turns. */
   public void start() {
     searches.start();
     if (files.applied().appliedIndex() > 0) {
@@ -149,12 +149,12 @@ public final class SimManager {
     return EntryCodec.encode(state.snapshot());
   }
 
-  /** Stands for all objects of the state; kept up to date entry by entry. */
+  /** Returns a hash of all objects in the state, updated with each entry. */
   public long hash() {
     return hash.value();
   }
 
-  /** The whole state as something that two replicas can be compared by. */
+  /** Returns the size and checksum of a snapshot, for comparing replicas. */
   public String digest() {
     CRC32 crc = new CRC32();
     byte[] bytes = snapshot();
@@ -255,7 +255,7 @@ public final class SimManager {
     poke();
   }
 
-  /** Takes turns until nothing more has happened; a call from within a turn is done after it. */
+  /** Runs turns until nothing changes. A call during a turn queues another turn. */
   private void poke() {
     again = true;
     if (isTurning) {
@@ -268,7 +268,7 @@ public final class SimManager {
       List<Proposal> proposed = new ArrayList<>();
       readBeats();
       Leader.Turn turn = leader.turn(context(), proposed::add);
-      proposed.forEach(this::propose); // the log may depose this leader while it is given one
+      proposed.forEach(this::propose); // a proposal may depose this leader
       carryOut(turn);
     }
     isTurning = false;
@@ -314,7 +314,7 @@ public final class SimManager {
       host.later(
           at - world.now(),
           () -> {
-            // An overtaken timer must not set the pending one again: they would multiply.
+            // A superseded timer must not reset the pending one, or timers would multiply.
             wakeUp = wakeUp == at ? Long.MAX_VALUE : wakeUp;
             if (host.manager().filter(m -> m == this).isPresent()) { // else it was closed since
               poke();
@@ -391,13 +391,13 @@ public final class SimManager {
     poke();
   }
 
-  /** The agent takes up the stream of the session that it has opened. */
+  /** Opens the assignment stream of an agent's session. */
   public void stream(SimHost to, SessionId id, int attempt) {
     streams.open(to, id, attempt);
     poke();
   }
 
-  /** From now on nothing comes through the node's stream any more. */
+  /** Silently drops all further messages on the node's stream. */
   public void deafen(NodeId node) {
     streams.deafen(node);
   }
@@ -408,7 +408,7 @@ public final class SimManager {
     poke();
   }
 
-  /** A line of a heartbeat stream; false if this manager does not lead. */
+  /** Receives a line of a heartbeat stream. Returns false if this manager does not lead. */
   public boolean note(SimHost from, SessionId id, HeartbeatCodec.Read read) {
     unread.add(from.id(), id, told(read.beat()), host.millis());
     if (read.hasNews()) {

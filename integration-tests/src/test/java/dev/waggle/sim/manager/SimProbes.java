@@ -7,7 +7,7 @@ import dev.waggle.sim.world.Simulation;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** How a leader probes nodes: every manager asks from itself and tells the leader. */
+/** Simulates node probes: every manager probes the node and reports to the leader. */
 final class SimProbes {
   private static final long TIME_OUT = 1_000;
 

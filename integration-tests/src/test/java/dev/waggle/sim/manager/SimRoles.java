@@ -17,9 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * What {@code RoleManager} does on a leader: changes the voters step by step, as the state says.
- */
+/** Simulates {@code RoleManager}: changes the voters step by step to match the state. */
 public final class SimRoles {
   private static final long POLL = 300;
   private static final double STEP_LOST = 0.2;
@@ -27,7 +25,6 @@ public final class SimRoles {
   private final Simulation world;
   private final Dice dice;
 
-  /** What happened in a run. */
   public record Counts(int evictions, int handOvers) {}
 
   private int handOvers;
@@ -42,13 +39,13 @@ public final class SimRoles {
     return new Counts(evictions, handOvers);
   }
 
-  /** From now on the voters follow what is wanted. */
+  /** Starts reconciling the voters with the desired roles. */
   public void start() {
     world.leaders().forEach(this::lead);
     world.queue().after(POLL, this::start);
   }
 
-  /** Who votes, as that manager sees it. */
+  /** Returns the voters as that manager sees them. */
   public LogMembers members(SimManager leader) {
     LogMembers seen = leader.log().group().seenBy(leader.host());
     return world.has(Bug.EVICTED_WITHOUT_MAJORITY)
@@ -79,7 +76,7 @@ public final class SimRoles {
 
   // --- the operator's side
 
-  /** {@code node promote} or {@code demote}, until it is taken. */
+  /** Repeats {@code node promote} or {@code demote} until it is accepted. */
   public void order(Operator operator, SimHost host, Role role) {
     operator.achieve(
         host + " shall be a " + role.apiName(),
@@ -92,7 +89,7 @@ public final class SimRoles {
                 () -> world.leader().map(this::members).orElse(LogMembers.NONE)));
   }
 
-  /** Everybody is what is wanted, and those vote that the state seats. */
+  /** Returns whether every node has its desired role, and the voters match the state. */
   public boolean isSettled() {
     ClusterState state = world.state();
     Set<String> claims =

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** How a leader asks the nodes for their data. The state may change while answers travel. */
+/** Simulates a leader's search for volumes. The state may change before the answers arrive. */
 final class SimSearches {
   private static final long SOON = 50;
   private static final long WAITING_EVERY = 3_000;

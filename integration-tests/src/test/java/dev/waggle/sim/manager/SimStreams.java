@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The connections by which a leader tells agents what to run. What is told to whom {@link Leader}
- * says; each connection delivers in order, until it breaks or, worse, goes deaf.
+ * The assignment streams from a {@link Leader} to its agents. Each delivers in order until it
+ * breaks or starts to drop messages silently.
  */
 final class SimStreams {
   private final Simulation world;
@@ -42,7 +42,7 @@ final class SimStreams {
     this.leader = leader;
   }
 
-  /** The node's stream begins, with all that the node has to run, if the session is its own. */
+  /** Opens the node's stream with its full assignments, if the session is that node's. */
   void open(SimHost to, SessionId id, int attempt) {
     Connection connection = new Connection(to, attempt);
     leader.stream(
@@ -56,13 +56,13 @@ final class SimStreams {
         });
   }
 
-  /** From now on nothing comes through the node's stream any more. */
+  /** Silently drops all further messages on the node's stream. */
   void deafen(NodeId node) {
     world.faults().happened(Fault.STREAM_DEAF);
     newest.get(node).deaf = true;
   }
 
-  /** Whether the node's stream has brought its role and the managers as they are in that state. */
+  /** Whether the node's stream has sent its role and the managers as they are in that state. */
   boolean hasTold(Node node, ClusterState state) {
     return Optional.ofNullable(newest.get(node.id()))
         .filter(stream -> stream.role.equals(Optional.of(node.role())))
@@ -108,7 +108,7 @@ final class SimStreams {
         close();
         return false;
       }
-      // Whoever writes into a cable that is cut does not hear of it.
+      // A sender does not notice a partition.
       deaf |= world.faults().strikes(Fault.STREAM_DEAF) || !world.network().connects(host, to);
       boolean lost =
           message instanceof ManagerMessage.Incremental

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * A running hash of a replica: equal for equal objects, whether they came by entries or by a
- * snapshot. It costs what an entry changes, so that replicas can be compared at every index.
+ * snapshot. It is updated incrementally, so that replicas can be compared at every index.
  */
 public final class StateHash {
   private static final long FNV_START = 0xcbf29ce484222325L;

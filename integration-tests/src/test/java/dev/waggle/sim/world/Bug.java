@@ -1,19 +1,19 @@
 package dev.waggle.sim.world;
 
 /**
- * Mistakes that a simulation can be made to make, each one that the real thing must not make: what
- * no seed notices is guarded by nothing. See {@code PlantedBugsSimTest}.
+ * Bugs that can be planted in a simulation, to prove that its invariants detect them. See {@code
+ * PlantedBugsSimTest}.
  */
 public enum Bug {
   /** An agent confirms changes of its network table, and leaves its kernel as it is. */
   TABLE_CONFIRMED_NOT_APPLIED,
-  /** An entry has its effect although its term was over when it came into the log. */
+  /** An entry takes effect although it was appended in a later term than it was proposed. */
   TERM_NOT_CHECKED,
   /** A leader sends the registry login of one task with all tasks. */
   LOGIN_FOR_ALL_IMAGES,
   /** A paused node keeps its privileged tasks when it takes back its consent. */
   PAUSE_KEEPS_CONSENT,
-  /** A report is acknowledged as soon as it came. */
+  /** A status report is acknowledged before it is committed. */
   REPORT_ACKNOWLEDGED_BEFORE_COMMIT,
   /** A new leader begins to count the restarts of each slot anew. */
   RESTARTS_FORGOTTEN,
@@ -21,33 +21,33 @@ public enum Bug {
   OWN_PAUSE_COUNTED,
   /** A new leader counts the old one's silence from when it was elected itself. */
   EARLIER_SILENCE_FORGOTTEN,
-  /** A new leader places what waits as soon as the first agent has come. */
+  /** A new leader schedules pending tasks as soon as the first agent has a session. */
   PLACED_BEFORE_SESSIONS,
   /** A leader does not notice that an entry changes a node, or the cluster with it. */
   NODE_CHANGES_OVERLOOKED,
-  /** A voter is removed although those that stay could not go on without it. */
+  /** A voter is removed although the remaining ones have no reachable majority. */
   EVICTED_WITHOUT_MAJORITY,
-  /** An agent starts what its disk says before it has heard what the managers want now. */
+  /** An agent starts the tasks on its disk before it has received its current assignments. */
   STARTED_BEFORE_COMPLETE_SET,
-  /** A manager that believes to lead opens sessions without asking a majority. */
+  /** A manager that believes it leads opens sessions without asking a majority. */
   SESSION_WITHOUT_COMMIT,
-  /** Neither side minds that nothing comes through a stream, as long as heartbeats pass. */
+  /** Neither side times out a silent assignment stream while heartbeats get through. */
   DEAF_STREAM_TRUSTED,
-  /** All processes of a node tell the same process id. */
+  /** All processes of a node report the same process id. */
   PROCESS_ID_COPIED,
-  /** An agent does not keep what it has seen the highest fence of. */
+  /** An agent does not persist the highest fence that it has seen. */
   FENCE_NOT_KEPT,
-  /** An agent leaves alone what a node had on its engine that the swarm has no more. */
+  /** An agent keeps the containers that a removed node left on the same engine. */
   FORMER_SELF_FORGOTTEN,
-  /** An agent takes any answer as leave to remove all images of its question. */
+  /** An agent removes all images that it asked about, whatever the leader answers. */
   KEPT_IMAGES_SWEPT,
   /** An agent reports that a volume is detached, and has not called the plugin. */
   DETACH_ONLY_REPORTED,
   /** An agent calls no plugin while a call for another volume is under way. */
   ONE_VOLUME_AT_A_TIME,
-  /** A manager that comes back does not ask whether the swarm was made anew without it. */
+  /** A returning manager does not ask the others whether a later epoch has begun. */
   LIVES_NOT_ASKED,
-  /** The end of a container is told when its stop is asked for. */
+  /** A container is reported stopped as soon as its stop is requested. */
   END_TOLD_TOO_EARLY,
   /** A manager whose log is missing starts with an empty one, under the raft id that it had. */
   MISSING_LOG_TAKEN_FOR_NEW,
@@ -59,13 +59,13 @@ public enum Bug {
   REFUSALS_NOT_READ,
   /** The rebalancer stops the old task as soon as the new one is made. */
   MOVE_STOPS_FIRST,
-  /** A new leader gives each move of a drain its whole time again. */
+  /** A new leader restarts the timeout of each drain move. */
   DRAIN_WAITS_ANEW,
   /** A new leader does not know which specs wait for their dependencies. */
   HOLDS_FORGOTTEN,
   /** A new leader whose clock is behind counts schedules from its own time. */
   SCHEDULE_COUNTED_FROM_ELECTION,
-  /** A restore takes the instants since the backup for missed. */
+  /** A restore treats the cron times since the backup as missed runs. */
   RESTORE_CATCHES_UP,
   /** A node that is Down loses its pins. */
   PINS_DROPPED_WHEN_DOWN,
@@ -81,14 +81,14 @@ public enum Bug {
   EVICTED_WRITER_REAPED,
   /** A task of a removed slot or service is deleted before its container has stopped. */
   REMOVED_WRITER_REAPED,
-  /** A task without figures counts as idle. */
+  /** A task without usage samples counts as idle. */
   MISSING_TAKEN_FOR_IDLE,
-  /** A step up adds one task more, whatever the range. */
+  /** Scaling up adds one extra task, even beyond the range. */
   SCALED_ONE_TOO_FAR,
-  /** A release of a service that scales begins with at least four tasks. */
+  /** Deploying an autoscaled service raises its replicas to at least four. */
   DEPLOY_CHANGES_COUNT,
-  /** The figures of a steady load swing. */
+  /** The reported usage of a steady load oscillates. */
   USE_COUNTED_TWICE_AT_TIMES,
-  /** The leader stamps each service that it measures, once a minute. */
+  /** The leader writes each measured service to the log once a minute. */
   USAGE_LOGGED
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What simulated machines say of themselves. */
+/** The node descriptions of simulated machines. */
 public final class Descriptions {
   /** Eight processors. */
   public static final long NANO_CPUS = 8_000_000_000L;

@@ -3,7 +3,7 @@ package dev.waggle.sim.world;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Chance for one concern; a draw more in one leaves the others as they were. */
+/** A random source for one concern, so that an extra draw does not affect other concerns. */
 public final class Dice {
   private final SplittableRandom random;
 
@@ -11,7 +11,7 @@ public final class Dice {
     this.random = random;
   }
 
-  /** Evenly from {@code from} to {@code to}, both included. */
+  /** Returns a uniform random number from {@code from} to {@code to}, both included. */
   public long between(long from, long to) {
     return random.nextLong(from, to + 1);
   }
@@ -24,7 +24,7 @@ public final class Dice {
     return list.get(random.nextInt(list.size()));
   }
 
-  /** 25 characters of base 36. */
+  /** Returns a random id of 25 base-36 characters. */
   public String id() {
     StringBuilder id = new StringBuilder(25);
     while (id.length() < 25) {

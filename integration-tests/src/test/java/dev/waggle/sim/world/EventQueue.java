@@ -3,7 +3,7 @@ package dev.waggle.sim.world;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** Virtual time in milliseconds: events run one by one, in the order of (time, order of coming). */
+/** Virtual time in milliseconds: events run one by one, ordered by time, then by insertion. */
 public final class EventQueue {
   private final PriorityQueue<Event> events =
       new PriorityQueue<>(Comparator.comparingLong(Event::at).thenComparingLong(Event::sequence));
@@ -24,7 +24,7 @@ public final class EventQueue {
     events.add(new Event(Math.max(now, millis), sequence++, what));
   }
 
-  /** Runs the next event; returns false if it lies after {@code end}, and then it is that time. */
+  /** Runs the next event. If none is due by {@code end}, advances to it and returns false. */
   public boolean runNext(long end) {
     Event next = events.peek();
     if (next == null || next.at > end) {

@@ -3,14 +3,12 @@ package dev.waggle.sim.world;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * What may go wrong. Each that is switched on must happen in some run, or the test tests nothing.
- */
+/** The faults that a simulation can inject. Each enabled fault must occur in some run. */
 public enum Fault {
   LEADER_CHANGE,
   LEADER_DEPOSED_UNAWARE,
   PROPOSAL_LOST,
-  /** A proposal comes into the log when its term is over. */
+  /** A proposal is appended after its term has ended. */
   PROPOSAL_OF_AN_OLD_TERM,
   OUTCOME_UNKNOWN_DONE,
   OUTCOME_UNKNOWN_NOT_DONE,
@@ -21,9 +19,9 @@ public enum Fault {
   REPLY_LOST,
   REQUEST_TWICE,
   STREAM_BROKEN,
-  /** Nothing comes through a stream any more, while heartbeats pass. */
+  /** An assignment stream silently drops all messages, while heartbeats get through. */
   STREAM_DEAF,
-  /** One assignment message is swallowed; what comes after it arrives. */
+  /** One assignment message is dropped. Later ones arrive. */
   ASSIGNMENT_LOST,
   SLOW_PULL,
   SLOW_STOP,
@@ -34,26 +32,26 @@ public enum Fault {
   CONTAINER_LOST,
   /** The engine answers nobody; its containers run on. */
   ENGINE_STOPPED,
-  /** The engine takes calls and ends none until it is itself again. */
+  /** The engine accepts calls, but completes none until it recovers. */
   ENGINE_HANGS,
   /** The engine is started anew, and none of its containers runs. */
   ENGINE_RESTARTED,
   PROCESS_PAUSED,
-  /** Also the judge: every manager stands still. */
+  /** All managers are paused, including the leader and its failure detector. */
   MANAGERS_PAUSED,
-  /** Two of three managers are lost, and the third makes the swarm anew from what it has. */
+  /** Two of three managers are lost, and the third forces a new cluster. */
   SWARM_FORCED,
   PROCESS_RESTARTED,
-  /** It is told to stop, says so, and is away for a while. */
+  /** The node stops gracefully, announces it, and stays down for a while. */
   PROCESS_STOPPED,
-  /** It is killed and started again, which takes long. */
+  /** The node is killed, and its restart is slow. */
   SLOW_START,
-  /** An agent that starts cannot read what it had kept of a task. */
+  /** A starting agent cannot read the file of one task. */
   FILE_DAMAGED,
-  /** Between two things that the agent's core has asked for. */
+  /** The node is killed between two effects of the agent's core. */
   KILLED_BETWEEN_EFFECTS,
   POWERED_OFF,
-  /** Off and on again before anybody misses the machine. */
+  /** The machine reboots before it is marked Down. */
   REBOOTED,
   HOST_CUT_OFF,
   HOST_MUTE,
@@ -63,12 +61,12 @@ public enum Fault {
   /** A write of the lifecycle fails, or a port or the log does not open. */
   ACTION_FAILED,
   KILLED_AFTER_ACTION,
-  /** As after a full disk. */
+  /** The Raft log is reopened, as after a full disk. */
   LOG_REOPENED,
   LOG_DAMAGED,
   /** The log's directory is empty. */
   LOG_LOST;
 
-  /** Those that only the runs of the lifecycle have. */
+  /** The faults that occur only in lifecycle runs. */
   public static final Set<Fault> OF_LIFECYCLE = EnumSet.range(ACTION_FAILED, LOG_LOST);
 }

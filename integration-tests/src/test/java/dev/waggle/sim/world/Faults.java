@@ -21,7 +21,7 @@ public final class Faults {
     return this;
   }
 
-  /** A little of all that happens by itself. */
+  /** Enables all spontaneous faults at their default rates. */
   public Faults everything() {
     return with(Fault.LEADER_CHANGE, 0.002)
         .with(Fault.LEADER_DEPOSED_UNAWARE, 0.5)
@@ -47,12 +47,12 @@ public final class Faults {
         .with(Fault.FILE_DAMAGED, 0.2);
   }
 
-  /** From now on nothing goes wrong by itself. */
+  /** Disables all spontaneous faults. */
   public void heal() {
     rates.clear();
   }
 
-  /** Whether it happens now. */
+  /** Decides at random whether the fault occurs now, and counts it if so. */
   public boolean strikes(Fault fault) {
     boolean strikes = threatens(fault);
     if (strikes) {
@@ -61,7 +61,7 @@ public final class Faults {
     return strikes;
   }
 
-  /** Whether it would happen now; whoever asks tells if it then does. */
+  /** Like {@link #strikes}, but the caller counts the fault with {@link #happened}. */
   public boolean threatens(Fault fault) {
     double rate = rates.getOrDefault(fault, 0.0);
     return rate > 0 && dice.chance(rate);

@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Who works with the swarm: looks, asks, and looks again if the answer was no clear one. */
+/** A simulated operator. Submits commands, and rereads the state if an outcome is unclear. */
 public final class Operator {
   private static final long ANSWER = 7_000;
   private static final long ASK_AGAIN = 400;
@@ -45,7 +45,7 @@ public final class Operator {
     this.world = world;
   }
 
-  /** Asks until it is so. What was acknowledged must be so at once. */
+  /** Retries the command until {@code done} holds, which it must once acknowledged. */
   public void achieve(
       String what, Predicate<ClusterState> done, Function<ClusterState, Command<?>> command) {
     long end = world.now() + 10 * (Budgets.LEADER + ANSWER);
@@ -63,7 +63,7 @@ public final class Operator {
     throw new Invariants.Broken("the operator could not achieve: " + what, world);
   }
 
-  /** Asks once, if there is a leader soon. The request may be refused or lost. */
+  /** Submits the command once, if there is a leader soon. The request may be refused or lost. */
   public void attempt(String what, Function<ClusterState, Command<?>> command) {
     if (world.leader().isEmpty()) {
       world.pass(SimLog.ELECTED_WITHIN);
@@ -90,7 +90,7 @@ public final class Operator {
                     }));
     long end = world.now() + ANSWER;
     while (!answered[0] && world.queue().runNext(end)) {
-      // until it is answered, or the one asked is gone
+      // until the answer or the timeout
     }
   }
 
@@ -137,7 +137,7 @@ public final class Operator {
         state -> ServiceCommands.create(spec, Optional.empty()));
   }
 
-  /** Changes the spec of a service until it is so. */
+  /** Changes the spec of a service until {@code done} holds. */
   public void update(
       String name, String what, Predicate<ServiceSpec> done, UnaryOperator<ServiceSpec> change) {
     achieve(
@@ -146,7 +146,7 @@ public final class Operator {
         state -> changed(service(state, name), change));
   }
 
-  /** Goes back to the spec that is the previous one now. */
+  /** Rolls the service back to its previous spec. */
   public void rollback(String name) {
     Optional<ServiceSpec> previous = service(world.state(), name).previousSpec();
     achieve(
@@ -251,7 +251,7 @@ public final class Operator {
                 .allMatch(host -> node(world.state(), host).status().state() == wanted));
   }
 
-  /** Lets all these have a session with the leader, and be ready. */
+  /** Waits until these hosts are ready and have a session with the leader. */
   public void awaitSessions(SimHost... hosts) {
     awaitNodes(Budgets.SESSION, NodeState.READY, hosts);
     world.await(
@@ -264,7 +264,7 @@ public final class Operator {
                         world.leader().filter(l -> l.connected().contains(host.id())).isPresent()));
   }
 
-  // --- what runs
+  // --- running tasks
 
   /** Running tasks of the service that are still wanted, by host. */
   public Map<String, Integer> spread(String name) {

@@ -7,9 +7,10 @@ import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /**
- * Which runs: {@code -Dwaggle.sim.seed=4711} replays one, {@code -Dwaggle.sim.seeds=5000} tries
- * many, {@code -Dwaggle.sim.first=5000} beginning with that one. A seed that fails ends only its
- * own run: the others are tried, too, and the report at the end names all that failed.
+ * Selects the seeds to run: {@code -Dwaggle.sim.seed=4711} replays one, {@code
+ * -Dwaggle.sim.seeds=5000} tries many, {@code -Dwaggle.sim.first=5000} sets the first. A seed that
+ * fails ends only its own run: the others are tried, too, and the report at the end names all that
+ * failed.
  */
 public final class Seeds {
   private final List<String> failed = new ArrayList<>();
@@ -17,7 +18,7 @@ public final class Seeds {
 
   private Seeds() {}
 
-  /** Whether {@link #tryShare} plays enough seeds to meet every fault and state. */
+  /** Whether {@link #tryShare} runs enough seeds to cover every fault and state. */
   public static boolean areMany() {
     return !isReplay() && SeedShare.current() != SeedShare.FEW;
   }
@@ -26,12 +27,12 @@ public final class Seeds {
     return System.getProperty("waggle.sim.seed") != null;
   }
 
-  /** Tries so many seeds, or as many as are asked for; fails in the end if one of them has. */
+  /** Runs {@code runs} seeds, unless a property overrides it. Fails at the end if any did. */
   public static void tryAll(int runs, LongConsumer run) {
     tryAll(SeedShare.ALL, runs, run);
   }
 
-  /** The same with this run's share of them. */
+  /** Like {@code tryAll}, but only for this build's {@link SeedShare}. */
   public static void tryShare(int runs, LongConsumer run) {
     tryAll(SeedShare.current(), runs, run);
   }
@@ -56,7 +57,7 @@ public final class Seeds {
     tried.report(count[0]);
   }
 
-  /** Whether each run is the same when it is repeated: a few tell, however many are asked for. */
+  /** Returns the seeds for a determinism check. Ignores {@code waggle.sim.seeds}. */
   public static LongStream toRepeat(int runs) {
     return isReplay()
         ? LongStream.of(Long.getLong("waggle.sim.seed"))
@@ -92,7 +93,7 @@ public final class Seeds {
     }
   }
 
-  /** The simple name of the test class that asks. */
+  /** Returns the simple name of the calling test class. */
   static String callingTest() {
     return StackWalker.getInstance()
         .walk(

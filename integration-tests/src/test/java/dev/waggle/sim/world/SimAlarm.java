@@ -1,6 +1,6 @@
 package dev.waggle.sim.world;
 
-/** Wakes a part of a host's process once, at the earliest moment that it was asked for. */
+/** A timer in a host's process that fires once, at the earliest requested time. */
 public final class SimAlarm {
   private final Simulation world;
   private final SimHost host;
@@ -13,7 +13,7 @@ public final class SimAlarm {
     this.ring = ring;
   }
 
-  /** Rings after so long at the latest, and never at once. */
+  /** Fires after at most this time, and never synchronously. */
   public void within(long millis) {
     long wanted = world.now() + Math.max(1, millis);
     if (wanted < at) {

@@ -3,7 +3,7 @@ package dev.waggle.sim.world;
 import java.time.Duration;
 import java.time.Instant;
 
-/** A machine's clocks: one that counts and never goes back, and one on the wall. */
+/** A machine's monotonic clock and wall clock. */
 final class SimClock {
   private final Simulation world;
   private double rate = 1;
@@ -27,7 +27,7 @@ final class SimClock {
     return world.wallClock().plus(wallClockOff);
   }
 
-  /** From now on it counts at this rate, and what it shows on the wall is off by so much. */
+  /** Sets the rate of the monotonic clock and the offset of the wall clock. */
   void set(double newRate, Duration off) {
     counted = millis();
     countedAt = world.now();

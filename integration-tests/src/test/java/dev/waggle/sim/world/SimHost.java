@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 
 /**
  * One machine: its kernel, its engine and disk, and one process with the agent and perhaps a
- * manager. Power and process come and go; a new life of the process knows only what is on disk.
+ * manager. A restarted process knows only what is on disk.
  */
 public final class SimHost {
   public static final long RESTART_TAKES = 700;
 
-  /** A process that stops waits so long for a manager to know. */
+  /** How long a stopping process waits for a manager to acknowledge its stop. */
   public static final long FAREWELL_TAKES = 8_000;
 
   private final List<MemberRow.Address> guests = new ArrayList<>();
@@ -66,7 +66,7 @@ public final class SimHost {
     this(world, name, id, new SimDisk());
   }
 
-  /** With what is on this disk already. */
+  /** Creates a host with an existing disk. */
   SimHost(Simulation world, String name, NodeId id, SimDisk disk) {
     this.disk = disk;
     this.world = world;
@@ -89,37 +89,37 @@ public final class SimHost {
     return id;
   }
 
-  /** Whether its kernel is there to answer. */
+  /** Returns whether the machine is on, so that its kernel answers probes. */
   public boolean isPowered() {
     return powered;
   }
 
-  /** Whether its process is there. */
+  /** Returns whether the node's process runs. */
   public boolean isUp() {
     return up;
   }
 
-  /** Whether its launcher tells probes that the process is on its way. */
+  /** Returns whether the launcher answers probes with "starting". */
   public boolean isStarting() {
     return starting;
   }
 
-  /** Whether it tells probes that it waits for its unlock key. */
+  /** Returns whether the node answers probes with "locked". */
   public boolean isLocked() {
     return node.filter(running -> running.ports().greetsAsLocked()).isPresent();
   }
 
-  /** Grows with each start of the process. */
+  /** Returns a counter that grows whenever the process starts or ends. */
   public long life() {
     return life;
   }
 
-  /** When its process began its present life. */
+  /** Returns when the current process started. */
   public long processSince() {
     return processSince;
   }
 
-  /** The clock that its process counts waiting in; it never goes back. */
+  /** Returns the time of the monotonic clock. */
   public long millis() {
     return clock.millis();
   }
@@ -132,27 +132,25 @@ public final class SimHost {
     return clock.setAgo();
   }
 
-  /** From now on its clock goes at this rate, and its wall clock is off by so much. */
+  /** Sets the rate of the monotonic clock and the offset of the wall clock. */
   public void setClock(double rate, Duration off) {
     clock.set(rate, off);
     world.trace().line(name, "clock at rate " + rate + ", off by " + off);
   }
 
-  /** Something is, or was until now, wrong with the machine, its process or its cable. */
+  /** Records that the machine, its process or its network was unhealthy until now. */
   public void troubled() {
     troubledUntil = world.now();
   }
 
-  /**
-   * A message of its, or the answer to one, was lost; a session bears that, its opening does not.
-   */
+  /** Records a lost request or reply. It counts as unhealthy only without an open session. */
   void messageLost() {
     if (agent.filter(SimAgent::hasSession).isEmpty()) {
       troubled();
     }
   }
 
-  /** How long the machine has been well; zero if it is not. */
+  /** Returns how long the machine has been healthy; zero if it is not. */
   public long wellFor() {
     boolean well = agent.isPresent() && !isPaused() && world.network().isWired(this);
     return well ? world.now() - Math.max(troubledUntil, pausedUntil) : 0;
@@ -166,7 +164,6 @@ public final class SimHost {
     return engine;
   }
 
-  /** What its engine has. */
   public SimContainers containers() {
     return engine.containers();
   }
@@ -220,7 +217,7 @@ public final class SimHost {
     return node.filter(running -> running.ports().listens()).isPresent();
   }
 
-  /** Those that its agent was told of, and those of its identity. */
+  /** Returns the managers that the agent has stored, and those in the node's identity. */
   public List<ManagerAddress> knownManagers() {
     return Stream.concat(
             disk.managers().stream(),
@@ -229,7 +226,7 @@ public final class SimHost {
         .toList();
   }
 
-  /** It is lost if the process is not there. */
+  /** Sends a request to the node. It is dropped if the process does not run. */
   public void request(NodeRequest request) {
     process(() -> node.orElseThrow().request(request));
   }
@@ -239,10 +236,7 @@ public final class SimHost {
     return log;
   }
 
-  /**
-   * Runs in the host's process: when it is no longer paused, and never if it is off, or ends while
-   * it is paused.
-   */
+  /** Runs the action in the process, after any pause. Drops it if the process has ended. */
   public void process(Runnable what) {
     if (!up) {
       return;
@@ -255,7 +249,7 @@ public final class SimHost {
     }
   }
 
-  /** Runs later in this life of the process, or never. */
+  /** Runs the action after a delay, unless the process has ended or restarted by then. */
   public void later(long millis, Runnable what) {
     long then = life;
     world.queue().after(millis, () -> inLife(then, what));
@@ -290,7 +284,7 @@ public final class SimHost {
     log.hostGone(this);
   }
 
-  /** The process is told to stop, says so, and starts again later; containers run on. */
+  /** Stops the process gracefully and restarts it after {@code away}. Containers run on. */
   public void stopProcess(long away) {
     world.trace().line(name, "process told to stop");
     long then = life;
@@ -328,7 +322,7 @@ public final class SimHost {
             });
   }
 
-  /** The process that is gone is started, and needs so long unless it is killed before. */
+  /** Starts a stopped process, which is up after {@code takes} unless it is killed first. */
   public void launch(long takes) {
     world.trace().line(name, "process starting");
     starting = true;
@@ -365,7 +359,7 @@ public final class SimHost {
     request(new NodeRequest.Unlock(new OpenKeys("key")));
   }
 
-  /** Another node has this machine, with all that its engine has; this one is nowhere. */
+  /** Retires this node, and hands its containers and volumes to another. */
   void becomes(SimHost another) {
     killProcess();
     powered = false;
@@ -378,7 +372,7 @@ public final class SimHost {
     pausedUntil = Math.max(pausedUntil, world.now() + millis);
   }
 
-  /** How long its process will yet stand still. */
+  /** Returns the remaining time of the process's pause. */
   public long pausedFor() {
     return Math.max(0, pausedUntil - world.now());
   }
@@ -407,7 +401,7 @@ public final class SimHost {
     followMembership();
   }
 
-  /** The agent runs while the disk holds a membership and its key. */
+  /** Starts the agent if the node is an unlocked member; otherwise makes the agent leave. */
   public void followMembership() {
     boolean member =
         !home.isLocked() && home.identity().filter(self -> self.stage().isMember()).isPresent();

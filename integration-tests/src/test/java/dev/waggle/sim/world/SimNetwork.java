@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** Who reaches whom, how fast, and what gets lost. Hosts are named. */
+/** The simulated network: partitions, delays and lost messages between named hosts. */
 public final class SimNetwork {
   /** How long a reply is waited for. */
   public static final long TIME_OUT = 6_000;
@@ -47,7 +47,7 @@ public final class SimNetwork {
     cut.removeIf(pair -> List.of(pair.split(">")).contains(host));
   }
 
-  /** Whether each hears the other. */
+  /** Returns whether messages pass in both directions. */
   public boolean connects(SimHost from, SimHost to) {
     return hears(from, to) && hears(to, from);
   }
@@ -57,7 +57,7 @@ public final class SimNetwork {
     return from.isUp() && to.isUp() && isWired(from, to);
   }
 
-  /** Whether its cable carries both ways, to and from everybody. */
+  /** Returns whether no partition affects the host, in either direction. */
   boolean isWired(SimHost host) {
     return !mute.contains(host.name())
         && !deaf.contains(host.name())
@@ -71,7 +71,7 @@ public final class SimNetwork {
             && !cut.contains(from + ">" + to);
   }
 
-  /** A kernel answers though its processes do not. */
+  /** Returns whether a probe succeeds. The kernel answers even if the process is down. */
   public boolean answersProbe(SimHost judge, SimHost host) {
     return judge.listens() && host.isPowered() && isWired(judge, host) && isWired(host, judge);
   }
@@ -81,8 +81,8 @@ public final class SimNetwork {
   }
 
   /**
-   * A request and its reply. {@code arrive} runs at the receiver, perhaps twice, and gets the way
-   * back; {@code failed} runs at the sender if no reply came in time.
+   * A request and its reply. {@code arrive} runs at the receiver, perhaps twice, and gets a reply
+   * callback; {@code failed} runs at the sender if no reply came in time.
    */
   public void request(SimHost from, SimHost to, Arrival arrive, Runnable failed) {
     Exchange exchange = new Exchange(from);
@@ -112,12 +112,12 @@ public final class SimNetwork {
     }
   }
 
-  /** What happens at the receiver; it may send back what is to run at the sender. */
+  /** The receiver's handler. It replies with an action to run at the sender. */
   public interface Arrival {
     void at(Consumer<Runnable> reply);
   }
 
-  /** Ends once, at the process that began it if that still lives. */
+  /** A pending request. It completes once, and only if the sending process still runs. */
   private static final class Exchange {
     private final SimHost from;
     private final long life;

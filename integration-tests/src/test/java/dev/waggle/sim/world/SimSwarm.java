@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Machines become a swarm, come and go, and the swarm gets another life. */
+/** Membership operations on simulated machines: init, join, restore and force-new-cluster. */
 public final class SimSwarm {
   public static final NodeRequest FORCE = new NodeRequest.Force(Optional.empty(), Optional.empty());
 
@@ -47,7 +47,7 @@ public final class SimSwarm {
     this.world = world;
   }
 
-  /** It runs, and is in no swarm. */
+  /** Adds a running machine that is in no swarm. */
   public SimHost machine(String name) {
     SimHost host = new SimHost(world, name, new NodeId(world.idDice().id()));
     world.add(host);
@@ -161,7 +161,7 @@ public final class SimSwarm {
     return host;
   }
 
-  /** As many workers join at once. */
+  /** Joins these workers concurrently. */
   public List<SimHost> joinAll(List<String> names) {
     List<SimHost> hosts = names.stream().map(this::machine).toList();
     hosts.forEach(host -> host.request(joinAt(world.voters().get(0), Role.WORKER)));
@@ -174,7 +174,7 @@ public final class SimSwarm {
         host, () -> joinAt(world.log().leader().orElse(world.voters().get(0)), role), () -> true);
   }
 
-  /** The token is the role's name. */
+  /** Returns a join request. A simulated token is just the role's name. */
   public static NodeRequest joinAt(SimHost manager, Role role) {
     return new NodeRequest.Join(
         new PendingJoin(
@@ -199,7 +199,7 @@ public final class SimSwarm {
         role == Role.MANAGER ? Optional.of(host.name() + ":2378") : Optional.empty());
   }
 
-  /** All managers are off; then they start with what a backup has kept of their log. */
+  /** Powers off all managers and restarts them with the log of a backup. */
   public void restore(SimLog.Backup backup) {
     List<SimHost> managers = world.voters();
     managers.forEach(SimHost::powerOff);
@@ -209,7 +209,7 @@ public final class SimSwarm {
     managers.forEach(SimHost::powerOn);
   }
 
-  /** {@code swarm init --force-new-cluster} on a manager that is there. */
+  /** Runs {@code swarm init --force-new-cluster} on a running manager. */
   public void forceNewCluster(SimHost survivor) {
     world.faults().happened(Fault.SWARM_FORCED);
     SimLog before = world.log();
@@ -227,10 +227,7 @@ public final class SimSwarm {
     return copy;
   }
 
-  /**
-   * The machine has lost its data directory, and its engine nothing: it joins as a new node under
-   * the name that it had.
-   */
+  /** Rejoins a machine as a new node with its old name and engine, but no data directory. */
   public SimHost rejoinWithoutData(SimHost former, Role role) {
     SimHost reborn = machine(former.name());
     former.becomes(reborn);

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
-/** One world from one seed. */
+/** A simulated swarm with its hosts, network and virtual time, determined by one seed. */
 public final class Simulation {
   private static final Instant BIRTH = Instant.parse("2026-11-24T07:00:00Z");
   private static final long CRASH_POLL = 500;
@@ -56,7 +56,7 @@ public final class Simulation {
   private final Invariants invariants;
   private final List<SimHost> hosts = new ArrayList<>();
 
-  /** A world in which the given mistakes are made. */
+  /** Creates a simulation with these bugs planted. */
   public Simulation(long seed, Bug... planted) {
     this.seed = seed;
     this.bugs = Set.of(planted);
@@ -80,7 +80,7 @@ public final class Simulation {
     queue.after(CRASH_POLL, this::crash);
   }
 
-  /** From now on agents report on networks; until then they are as those of the version before. */
+  /** Makes agents send network reports. Until then they act as a version without networks. */
   public void beginNetworks() {
     withNetworks = true;
   }
@@ -89,9 +89,7 @@ public final class Simulation {
     return withNetworks;
   }
 
-  /**
-   * From now on each check visits only what an entry has touched: the swarm is too large for all.
-   */
+  /** Limits each check to the objects that an entry touched, to keep large swarms fast. */
   public void beginLarge() {
     large = true;
   }
@@ -136,7 +134,7 @@ public final class Simulation {
     return log;
   }
 
-  /** Each epoch has its own. */
+  /** Returns the log of an epoch, and creates it on first use. */
   public SimLog logOf(Epoch epoch) {
     if (!logs.containsKey(epoch)) {
       logs.put(epoch, new SimLog(this, logDice, epoch));
@@ -149,7 +147,7 @@ public final class Simulation {
     logs.remove(epoch);
   }
 
-  /** From now on the swarm's log is that manager's. */
+  /** Makes that manager's log the one that is checked, after a force or a restore. */
   public void goesOnWith(SimManager forced) {
     log = forced.log();
     invariants.cutBackTo(forced.state());
@@ -217,14 +215,14 @@ public final class Simulation {
     return hosts;
   }
 
-  /** The machine is in the world, and switched on. */
+  /** Adds the machine and powers it on. */
   public void add(SimHost host) {
     hosts.add(host);
     named.put(host.name(), host);
     host.powerOn();
   }
 
-  /** The machine is out of the world. */
+  /** Removes the machine from the simulation. */
   public void forget(SimHost host) {
     hosts.remove(host);
     named.remove(host.name(), host);
@@ -240,7 +238,7 @@ public final class Simulation {
     return Optional.ofNullable(named.get(address.substring(0, address.indexOf(':'))));
   }
 
-  /** Those of all epochs that accept writes now. */
+  /** Returns the leaders of all epochs that accept writes now. */
   public List<SimManager> leaders() {
     return logs.values().stream()
         .flatMap(one -> one.leader().stream())
@@ -276,7 +274,7 @@ public final class Simulation {
     }
   }
 
-  /** Lets time pass until no process stands still any more: no budget has that in it. */
+  /** Advances time until no process is paused. {@link Budgets} do not include pauses. */
   public void passPauses() {
     pass(hosts.stream().mapToLong(SimHost::pausedFor).max().orElse(0));
   }
@@ -308,7 +306,6 @@ public final class Simulation {
     return host.manager().filter(m -> m.appliedIndex() == log.size()).isPresent();
   }
 
-  /** Whether the answer is a result. */
   static boolean isAccepted(Verdict<?> verdict) {
     return verdict instanceof Verdict.Accepted;
   }

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * What happened, a line per event: virtual milliseconds, machine, what. Equal for equal seeds. The
- * last lines are kept for the message of a failure; when one seed is replayed, all of them go to a
- * file under {@code target/sim}.
+ * The simulation's log, one line per event: virtual milliseconds, machine and text. Equal for equal
+ * seeds. The last lines are kept for the message of a failure; when one seed is replayed, all of
+ * them go to a file under {@code target/sim}.
  */
 public final class Trace {
   private static final int KEPT = 60;
@@ -68,7 +68,7 @@ public final class Trace {
         });
   }
 
-  /** Stands for all lines so far. */
+  /** Returns the count and a hash of all lines so far. */
   public String digest() {
     return lines + " lines, " + Long.toHexString(hash);
   }

@@ -2,7 +2,7 @@ package dev.waggle.sim.world;
 
 import java.time.Duration;
 
-/** What is done to machines; each counts as the fault that it is. */
+/** Injects faults into machines and counts them in {@link Faults}. */
 public final class Trouble {
   private final Simulation world;
 
@@ -15,7 +15,7 @@ public final class Trouble {
     host.powerOff();
   }
 
-  /** Off and on again, quicker than anybody would miss it. */
+  /** Powers the machine off and, after this time, on again. */
   public void reboot(SimHost host, long millis) {
     world.faults().happened(Fault.REBOOTED);
     host.powerOff();
@@ -23,7 +23,7 @@ public final class Trouble {
     host.powerOn();
   }
 
-  /** An orderly poweroff. It begins now, and ends with the node's process. */
+  /** Begins an orderly shutdown. The machine powers off when the node's process ends. */
   public void shutDown(SimHost host) {
     world.trace().line(host.name(), "shuts down");
     host.agent().ifPresentOrElse(agent -> agent.handOver(host::killProcess), host::killProcess);
@@ -94,7 +94,7 @@ public final class Trouble {
     host.pause(millis);
   }
 
-  /** Pulls the cable: nothing goes in or out. */
+  /** Drops all of the host's traffic in both directions. */
   public void cutOff(SimHost host) {
     world.faults().happened(Fault.HOST_CUT_OFF);
     world.trace().line(host.name(), "cable out");

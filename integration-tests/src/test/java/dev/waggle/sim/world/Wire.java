@@ -4,7 +4,7 @@ import dev.waggle.json.EngineJson;
 import dev.waggle.protocol.AgentMessage;
 import dev.waggle.protocol.ManagerMessage;
 
-/** Messages between agents and managers as the bytes that really travel. */
+/** Encodes messages between agents and managers with the real codec. */
 public final class Wire {
   private Wire() {}
 

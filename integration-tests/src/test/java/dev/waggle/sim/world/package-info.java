@@ -1,3 +1,3 @@
-/** Time, chance, machines, their network and their faults. */
+/** Time, randomness, machines, their network and their faults. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.sim.world;

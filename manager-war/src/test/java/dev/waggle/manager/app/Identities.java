@@ -11,12 +11,12 @@ import dev.waggle.protocol.NodeIdentity.Stage;
 import java.util.List;
 import java.util.Optional;
 
-/** Who the node of a test is; the test changes what it is about. */
+/** Default node identities for tests to adapt. */
 public final class Identities {
   public static final NodeId SELF = new NodeId("aaaaaaaaaaaaaaaaaaaaaaaaa");
   public static final ClusterId CLUSTER = new ClusterId("sssssssssssssssssssssssss");
 
-  /** Knows no manager; its address is no machine's. */
+  /** A worker that knows no manager, at an address reserved for documentation. */
   public static final NodeIdentity WORKER =
       new NodeIdentity(
           NodeIdentity.FORMAT,
@@ -30,7 +30,7 @@ public final class Identities {
           new Listeners("192.0.2.1:2377", "192.0.2.1:2377", "192.0.2.1:2378", Optional.empty()),
           Place.NONE);
 
-  /** The same without a seat in the log. */
+  /** The same node as a manager that is not a Raft member. */
   public static final NodeIdentity MANAGER = WORKER.withRole(Role.MANAGER);
 
   private Identities() {}

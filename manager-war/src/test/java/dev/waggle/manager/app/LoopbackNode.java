@@ -42,7 +42,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
-/** A node with all that its manager part has, on loopback, that can be killed after any step. */
+/** A node's real manager part on loopback, which a test can kill after any lifecycle step. */
 final class LoopbackNode implements AutoCloseable {
   /** Thrown into the lifecycle's thread when the node is killed. */
   private static final class Killed extends Error {
@@ -59,23 +59,16 @@ final class LoopbackNode implements AutoCloseable {
   private volatile int stepsToLive = Integer.MAX_VALUE;
   private volatile Consumer<Step> watcher = step -> {};
 
-  /**
-   * @param dir short enough for a socket
-   */
+  /** Creates a node under {@code dir}, which must be short enough for a socket path. */
   LoopbackNode(Path dir, String name) {
     this(dir, name, "127.0.0.1");
   }
 
-  /**
-   * @param advertise what others are told
-   */
   LoopbackNode(Path dir, String name, String advertise) {
     this(dir, name, advertise, InstantSource.system());
   }
 
-  /**
-   * @param clock by which certificates are valid; a started node goes on with it
-   */
+  /** Creates a node that issues and checks certificates by this clock, also after a restart. */
   LoopbackNode(Path dir, String name, String advertise, InstantSource clock) {
     this.clock = clock;
     this.config =
@@ -98,7 +91,7 @@ final class LoopbackNode implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Starts the process, which takes up what its directory holds. */
+  /** Starts the node from the state in its data directory. */
   LoopbackNode start() {
     try {
       LoopbackServer serving = new LoopbackServer();
@@ -120,7 +113,7 @@ final class LoopbackNode implements AutoCloseable {
     return new HistorySettings(directory().resolve("history"), 1_000, Duration.ofDays(1), 1_000);
   }
 
-  /** Sees each step on the lifecycle's thread, right after it is done. */
+  /** Sets a listener that runs on the lifecycle's thread right after each step. */
   void watch(Consumer<Step> steps) {
     watcher = steps;
   }
@@ -143,7 +136,7 @@ final class LoopbackNode implements AutoCloseable {
     }
   }
 
-  /** What the other half of the node, which is not here, would have written. */
+  /** Writes the fence file that the node's agent, absent here, would write. */
   private void agentHasASession() {
     Fence fence = new Fence(identity().orElseThrow().clusterId(), 1, 1, 1);
     try {
@@ -156,7 +149,7 @@ final class LoopbackNode implements AutoCloseable {
     }
   }
 
-  /** A killed process does nothing more; what the test closes of it ends this wait. */
+  /** Blocks the thread of a killed node until closing the node interrupts it. */
   private static void awaitTheEnd() {
     try {
       new CountDownLatch(1).await();
@@ -165,7 +158,7 @@ final class LoopbackNode implements AutoCloseable {
     }
   }
 
-  /** From now on the process dies after so many steps. */
+  /** Kills the node after this many further steps. */
   void dieAfter(int steps) {
     synchronized (done) {
       done.clear();
@@ -173,7 +166,7 @@ final class LoopbackNode implements AutoCloseable {
     }
   }
 
-  /** From now on the process does not die. */
+  /** Cancels {@link #dieAfter}. */
   void liveOn() {
     synchronized (done) {
       stepsToLive = Integer.MAX_VALUE;
@@ -190,18 +183,18 @@ final class LoopbackNode implements AutoCloseable {
     }
   }
 
-  /** The same directory and addresses in a new process. */
+  /** Closes this node and starts a new one with the same directory and addresses. */
   LoopbackNode restarted() {
     close();
     return new LoopbackNode(config, clock).start();
   }
 
-  /** One more request for this path gets this error, and is not carried out. */
+  /** Fails the next request for this path with this error, without executing it. */
   void failOnce(String path, int status, String message) {
     server.orElseThrow().failOnce(path, status, message);
   }
 
-  /** From now on each answer on its cluster port takes so long. */
+  /** Delays each further response on the cluster port. */
   void slowDown(Duration each) {
     server.orElseThrow().slowDown(each);
   }
@@ -214,7 +207,6 @@ final class LoopbackNode implements AutoCloseable {
     return node.orElseThrow().lifecycle();
   }
 
-  /** What it does for other nodes while it leads. */
   ClientIssuer clients() {
     return node.orElseThrow().clients();
   }
@@ -239,7 +231,7 @@ final class LoopbackNode implements AutoCloseable {
     return home.orElseThrow().identity();
   }
 
-  /** Towards other managers, with the certificate of now. */
+  /** Returns a TLS context for calls to managers, with the node's current certificate. */
   SSLContext clientTls() {
     return new ReloadableTls(NodeCertificate.of(home().credentials().orElseThrow()), clock)
         .context(PeerRule.MANAGER);
@@ -286,7 +278,7 @@ final class LoopbackNode implements AutoCloseable {
                 Extra.NONE));
   }
 
-  /** Returns when it is a member, also where that takes longer than a client's patience. */
+  /** Joins and waits for membership, even if the join request itself times out. */
   void join(LoopbackNode manager, Role role) {
     JoinTokens tokens = manager.state().cluster().orElseThrow().joinTokens().orElseThrow();
     try {

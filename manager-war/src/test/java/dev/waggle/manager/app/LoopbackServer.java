@@ -26,7 +26,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Stands for the application server: what machines ask of a manager, without what people ask. */
+/** A fake application server with only the node-to-node routes, not the user API. */
 final class LoopbackServer implements AutoCloseable {
   private static final EngineJson JSON = EngineJson.log();
 
@@ -57,12 +57,12 @@ final class LoopbackServer implements AutoCloseable {
     return server.getAddress().getPort();
   }
 
-  /** One more request for this path gets this error, and is not carried out. */
+  /** Fails the next request for this path with this error, without executing it. */
   void failOnce(String path, int status, String message) {
     faults.add(new Fault(path, status, message));
   }
 
-  /** From now on each answer takes so long. */
+  /** Delays each further response. */
   void slowDown(Duration each) {
     delay = each;
   }
@@ -124,7 +124,7 @@ final class LoopbackServer implements AutoCloseable {
     }
   }
 
-  /** As the gate's filter says it: of what a manager hands on, the node that asked. */
+  /** Returns the calling node or, if forwarded, the original one, as the gate's filter does. */
   private static NodeId caller(HttpExchange exchange) {
     String forwarded = exchange.getRequestHeaders().getFirst("X-Waggle-Forwarded-For");
     String caller =

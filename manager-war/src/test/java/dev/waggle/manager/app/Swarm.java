@@ -27,14 +27,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** What an operator and the agents do to a swarm of {@link LoopbackNode}s. */
+/** Acts as the operator and the agents of a swarm of {@link LoopbackNode}s. */
 public final class Swarm {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private final List<LoopbackNode> nodes;
 
-  /**
-   * @param nodes all that there are and were
-   */
+  /** Takes all nodes, including closed ones. */
   Swarm(List<LoopbackNode> nodes) {
     this.nodes = nodes;
   }
@@ -51,7 +49,7 @@ public final class Swarm {
         .orElseThrow();
   }
 
-  /** {@code node promote} or {@code demote}, until the node's agent is told, dead or not. */
+  /** Promotes or demotes a node and writes its agent's role file, even if it was killed. */
   void order(Role role, LoopbackNode node) {
     NodeId id = node.id();
     wanted(id, role);
@@ -65,7 +63,7 @@ public final class Swarm {
     tell(node, role);
   }
 
-  /** Until the node is a manager by its own directory. */
+  /** Waits until the node's own identity file says that it is a manager. */
   void awaitManager(LoopbackNode node) {
     await()
         .atMost(PATIENCE)
@@ -78,7 +76,7 @@ public final class Swarm {
                     && node.local().controlAvailable());
   }
 
-  /** Until the node is one of the voters no more and its own directory says so. */
+  /** Waits until the node has left Raft and its identity file says that it is a worker. */
   void awaitWorker(LoopbackNode node) {
     await()
         .atMost(PATIENCE)
@@ -95,7 +93,7 @@ public final class Swarm {
             });
   }
 
-  /** Opens a session as its agent does. Returns when that is committed: the quorum may go next. */
+  /** Opens an agent session and awaits its commit, since the test may break the quorum next. */
   void ready(NodeId id) {
     await("a session of " + id)
         .atMost(PATIENCE)
@@ -138,7 +136,7 @@ public final class Swarm {
     tell(node.directory(), role);
   }
 
-  /** Writes down what the agent of the node with this data directory would, told this role. */
+  /** Writes the role file into the data directory, as an agent does when assigned this role. */
   public static void tell(Path data, Role role) {
     try {
       Path file = ToldRole.file(data);

@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Small clusters for tests of deciders, such as {@code clusterWith(service("web").replicas(3),
- * node("n1"))}. Names are lower-case letters and digits; the identity of a thing begins with its
- * name.
+ * node("n1"))}. Names are lower-case letters and digits; an object's id begins with its name.
  */
 public final class Clusters {
   public static final Instant WALL_CLOCK = Instant.parse("2026-11-24T07:00:00Z");
@@ -29,7 +28,7 @@ public final class Clusters {
 
   private Clusters() {}
 
-  /** Something that a cluster is made of. */
+  /** A fixture that contributes objects to the state. */
   public interface Part {
     Stream<StoredObject> objects();
   }
@@ -94,14 +93,14 @@ public final class Clusters {
     return draft;
   }
 
-  /** When a decision could differ though nothing has changed; {@link Long#MAX_VALUE} for never. */
+  /** Returns the deciders' next deadline, or {@link Long#MAX_VALUE} if there is none. */
   public static long nextMillis(ClusterState state, long afterMillis) {
     Deadlines deadlines = new Deadlines();
     deadlines.restored(state);
     return deadlines.next(state, afterMillis);
   }
 
-  /** A draft in which nothing has changed but the time, which is now that one. */
+  /** Returns a draft in which only the deadlines at this time are due. */
   public static Draft when(ClusterState state, long clusterMillis) {
     Deadlines deadlines = new Deadlines();
     deadlines.restored(state);
@@ -110,7 +109,7 @@ public final class Clusters {
     return draft;
   }
 
-  /** What one decider decides on a state of which everything is new to it. */
+  /** Runs one decider over the whole state and returns its draft. */
   public static Draft decided(Decider decider, ClusterState state, DecisionContext context) {
     Draft draft = draftOf(state);
     decider.decide(draft, context);

@@ -30,7 +30,7 @@ public final class CommandRunner {
     return result;
   }
 
-  /** What a client reads whose command must be refused, whenever that is found. */
+  /** Asserts that building or running the command is refused, and returns the message. */
   public <R> String refused(Supplier<Command<R>> command) {
     Draft draft = new Draft(state);
     try {

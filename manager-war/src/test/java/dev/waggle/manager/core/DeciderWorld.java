@@ -53,9 +53,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The deciders in their order over a state that changes as commands, reports and time change it,
- * with agents that do what they are told. Rounds look only at what the last entry changed, as a
- * leader's rounds do.
+ * Runs the real deciders in order, with fake agents and virtual time. Rounds look only at what the
+ * last entry changed, as a leader's rounds do.
  */
 final class DeciderWorld {
   private static final long TERM = 1;
@@ -81,7 +80,7 @@ final class DeciderWorld {
         new TaskReaper());
   }
 
-  /** What really runs, by task; only agents change it. */
+  /** The node of each task whose container runs. Only the agents change it. */
   private final Map<TaskId, NodeId> containers = new TreeMap<>();
 
   private ClusterState state;
@@ -91,9 +90,7 @@ final class DeciderWorld {
     this(state, sessions -> new CheckedScheduler(sessions));
   }
 
-  /**
-   * @param scheduler of the leader, by who has a session
-   */
+  /** Takes a scheduler factory, which gets a predicate for the nodes with a session. */
   DeciderWorld(ClusterState state, Function<Predicate<NodeId>, Decider> scheduler) {
     this.state = state;
     state.nodes().keys().forEach(sessions::add);
@@ -117,7 +114,7 @@ final class DeciderWorld {
     return sessions.contains(node);
   }
 
-  /** One round: what comes in first, then the deciders, then one entry. */
+  /** Runs one round: the incoming changes, then the deciders, then one commit. */
   void round(Consumer<Draft> incoming) {
     Draft draft = new Draft(state);
     unseen.forEach(draft::markDirty);
@@ -147,7 +144,7 @@ final class DeciderWorld {
     round(draft -> {});
   }
 
-  /** Rounds until there is nothing left to decide at this time. */
+  /** Runs rounds until there is nothing left to decide at this time. */
   void settle() {
     for (int rounds = 0; rounds < MOST_ROUNDS; rounds++) {
       quietRound();
@@ -158,7 +155,7 @@ final class DeciderWorld {
     throw new AssertionError("still deciding after " + MOST_ROUNDS + " rounds");
   }
 
-  /** What a new leader, who checks everything and remembers nothing, would still change now. */
+  /** Returns the changes that a new leader's full check would still make. */
   Draft secondThoughts() {
     Draft draft = Clusters.draftOf(state);
     Scheduler fresh = new Scheduler(sessions::contains, state -> true);
@@ -237,7 +234,7 @@ final class DeciderWorld {
     changeNode(node, n -> n.withSpec(n.spec().withLabels(Map.of(key, value))));
   }
 
-  /** The node is cut off and found Down at once. */
+  /** Disconnects the node and marks it Down at once. */
   void loseNode(String node) {
     sessions.remove(nodeId(node));
     changeNode(
@@ -247,7 +244,7 @@ final class DeciderWorld {
                 .withBookkeeping(n.bookkeeping().withDownSinceMillis(OptionalLong.of(now()))));
   }
 
-  /** The node comes back with what it still runs. */
+  /** Reconnects the node, whose containers have kept running. */
   void findNode(String node) {
     changeNode(
         node,
@@ -262,7 +259,7 @@ final class DeciderWorld {
     round(draft -> draft.put(change.apply(found)));
   }
 
-  /** The agent of the node does the next thing for each of its tasks and reports it. */
+  /** Advances each of the node's tasks by one state and reports it, as its agent would. */
   void agentStep(NodeId node) {
     if (!sessions.contains(node)) {
       return;
@@ -290,7 +287,7 @@ final class DeciderWorld {
     }
   }
 
-  /** A task on a node that can report ends by itself. */
+  /** Ends the task in this state, if its node has a session. */
   void end(Task task, TaskState how) {
     boolean canReport = task.nodeId().filter(sessions::contains).isPresent();
     if (canReport && !task.state().isTerminal()) {

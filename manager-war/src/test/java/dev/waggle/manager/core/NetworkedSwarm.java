@@ -77,8 +77,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A real leader whose entries commit at once, with played agents that keep the tables they are
- * sent. Its first node, the manager, is {@code n1}. After each entry nothing may be held twice.
+ * A real leader whose entries commit at once, with fake agents that keep the tables they are sent.
+ * Its first node, the manager, is {@code n1}. After each entry it asserts that no address, port or
+ * VNI is allocated twice.
  */
 public final class NetworkedSwarm {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -96,15 +97,15 @@ public final class NetworkedSwarm {
   private int entriesLeft = Integer.MAX_VALUE;
   private long entryMillis;
 
-  /** Sees each entry. */
+  /** Called for each applied entry. */
   public Consumer<Applied> onApplied = entry -> {};
 
-  /** An agent, as far as networks go. */
+  /** A fake agent with a session and a network table. */
   public static final class PlayedAgent implements AgentDispatch.Stream {
     public final List<ManagerMessage.Networks> told = new ArrayList<>();
     public NetworkTable table = NetworkTable.EMPTY;
 
-    /** Empty for an agent of the version before. */
+    /** Empty for an agent of an older version, which sends no network report. */
     public Optional<NetworkReport> report = Optional.empty();
 
     /** The address that it connects from, if that is not its name. */
@@ -115,7 +116,7 @@ public final class NetworkedSwarm {
     /** Whether it opens a session with the digest of its table. */
     public boolean offers;
 
-    /** Of the last assignments that it has taken. */
+    /** The sequence number of the last assignments received. */
     public long sequence = Long.MAX_VALUE;
 
     public boolean applies = true;
@@ -136,7 +137,7 @@ public final class NetworkedSwarm {
     private long applied;
     private long received;
 
-    /** Sees each table that it keeps. */
+    /** Called for each table message that the agent keeps. */
     public BiConsumer<ManagerMessage.Networks, TableBase> tap = (news, base) -> {};
 
     @Override
@@ -175,9 +176,7 @@ public final class NetworkedSwarm {
     this(NewCluster.Addresses.DEFAULT, 1);
   }
 
-  /**
-   * @param bytesOfChange large ones make the leader cut its transactions
-   */
+  /** Creates a swarm. A large {@code bytesOfChange} makes the leader split transactions. */
   public NetworkedSwarm(NewCluster.Addresses addresses, long bytesOfChange) {
     size = change -> bytesOfChange;
     leader = leaderOf(ClusterState.empty());
@@ -209,7 +208,7 @@ public final class NetworkedSwarm {
     return next;
   }
 
-  /** A leader that knows only a snapshot; agents find it with their next beat. */
+  /** Starts a new leader from a snapshot. Agents reconnect with their next heartbeat. */
   public void newLeader() {
     leader.closeStreams();
     entriesLeft = Integer.MAX_VALUE;
@@ -226,12 +225,12 @@ public final class NetworkedSwarm {
     settle();
   }
 
-  /** Nothing commits after so many entries, until there is a new leader. */
+  /** Nothing commits after this many entries, until there is a new leader. */
   public void losesMajorityAfter(int entries) {
     entriesLeft = entries;
   }
 
-  /** From now on each entry takes so long to commit. */
+  /** Sets how long each further entry takes to commit. */
   public void entriesTake(long millis) {
     entryMillis = millis;
   }
@@ -331,7 +330,7 @@ public final class NetworkedSwarm {
     agent.session.ifPresent(session -> leader.stream(id, session, agent, known -> {}));
   }
 
-  /** No agent beats meanwhile, and the leader takes only the turns that it has asked for. */
+  /** Advances time without heartbeats. The leader runs only at its own deadlines. */
   public void passQuietly(long millis) {
     long end = context.clusterMillis() + millis;
     while (againAtMillis <= end) {
@@ -409,7 +408,7 @@ public final class NetworkedSwarm {
     settle();
   }
 
-  /** The answer to a report of the node's session. */
+  /** Sends a status report in the node's session and returns the verdict. */
   public Verdict<Integer> tells(String name, List<TaskStatusUpdate> updates) {
     List<Verdict<Integer>> answers = new ArrayList<>();
     leader.report(
@@ -422,7 +421,7 @@ public final class NetworkedSwarm {
     return answers.get(0);
   }
 
-  /** The answer to a command of the node that changes nothing. */
+  /** Submits a no-op command against the node's write budget and returns the verdict. */
   public Verdict<Integer> asks(String name, WriteBudget.Cost cost) {
     List<Verdict<Integer>> answers = new ArrayList<>();
     leader.<Integer>submitFor(
@@ -435,7 +434,7 @@ public final class NetworkedSwarm {
     return answers.get(0);
   }
 
-  /** Empty if the leader has lost its majority. */
+  /** Submits a command and returns its verdict; empty if the leader has lost its majority. */
   public <R> Optional<Verdict<R>> submit(Command<R> command) {
     List<Verdict<R>> answers = new ArrayList<>();
     leader.submit(command, Optional.empty(), answers::add, context.clusterMillis());
@@ -447,21 +446,19 @@ public final class NetworkedSwarm {
     return submit(command).orElseThrow().orThrow();
   }
 
-  /** In one round. */
+  /** Runs all commands in one round. */
   public void doneAll(List<Command<ServiceId>> commands) {
     write(draft -> commands.forEach(command -> command.decide(draft, context).orThrow()));
   }
 
-  /**
-   * The bytes that the leader's turns allocate meanwhile: unlike time, a busy machine adds none.
-   */
+  /** Returns the bytes that the leader allocates. Unlike time, they do not depend on load. */
   public long costOf(Runnable work) {
     long before = turnBytes;
     work.run();
     return turnBytes - before;
   }
 
-  /** Writes past the commands, as another version might have. */
+  /** Changes the state directly, without a command, as another version might have. */
   public void write(Consumer<Draft> change) {
     done(
         (draft, stamps) -> {
@@ -514,7 +511,7 @@ public final class NetworkedSwarm {
     return done(ServiceCommands.create(spec, Optional.empty()));
   }
 
-  /** The command that gives the service of its name this spec. */
+  /** Returns the command that updates the service of the same name to this spec. */
   public Command<ServiceId> updateTo(ServiceSpec spec) {
     return ServiceCommands.update(
         spec.nameOrEmpty(),
@@ -534,7 +531,7 @@ public final class NetworkedSwarm {
     return state().serviceNamed(name).orElseThrow();
   }
 
-  /** Oldest first. */
+  /** Returns the service's tasks, oldest first. */
   public List<Task> tasks(String service) {
     return state().tasksOf(service(service).id());
   }

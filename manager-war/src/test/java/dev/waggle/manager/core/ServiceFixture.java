@@ -63,7 +63,7 @@ public final class ServiceFixture implements Clusters.Part {
     return mode(new ServiceMode.Global());
   }
 
-  /** A job of so many completions, so many at a time, in its first run. */
+  /** Makes the service a replicated job in its first iteration. */
   public ServiceFixture job(long concurrent, long completions) {
     return mode(new ServiceMode.ReplicatedJob(Optional.of(concurrent), Optional.of(completions)))
         .run(0);
@@ -208,13 +208,13 @@ public final class ServiceFixture implements Clusters.Part {
     return this;
   }
 
-  /** A run of the updater that has not begun. */
+  /** Adds an update run that is requested but has not begun. */
   public ServiceFixture asked(long run) {
     bookkeeping = bookkeeping.withUpdateRun(Optional.of(UpdateRun.over(run)));
     return this;
   }
 
-  /** A run of the updater that began at 0 with so many slots to replace. */
+  /** Adds an update run that began at time 0 with this many slots to replace. */
   public ServiceFixture begun(long run, long slots) {
     bookkeeping = bookkeeping.withUpdateRun(Optional.of(UpdateRun.over(run).begunWith(slots, 0)));
     return updateStatus.isPresent() ? this : updateState(UpdateState.UPDATING);
@@ -257,7 +257,7 @@ public final class ServiceFixture implements Clusters.Part {
         previous.map(this::remembering).orElse(bookkeeping));
   }
 
-  /** Only the spec that tasks refer to, of a service that is gone. */
+  /** Returns only the retained spec that tasks refer to, as after the service's removal. */
   public Clusters.Part specOnly() {
     return () -> Stream.of(TaskFactory.retainedSpec(build()));
   }

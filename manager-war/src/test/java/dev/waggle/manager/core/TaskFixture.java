@@ -40,7 +40,7 @@ public final class TaskFixture implements Clusters.Part {
     this.name = service + "x" + slot + "x";
   }
 
-  /** Its identity begins with this; {@code <service>x<slot>x} otherwise. */
+  /** Sets the prefix of the task's id. The default is {@code <service>x<slot>x}. */
   public TaskFixture named(String name) {
     this.name = name;
     return this;
@@ -71,7 +71,7 @@ public final class TaskFixture implements Clusters.Part {
     return this;
   }
 
-  /** Made then; its status is as old unless said otherwise. */
+  /** Sets the creation time, and the status time unless that is later. */
   public TaskFixture createdAt(long millis) {
     createdAt = millis;
     appliedAt = Math.max(appliedAt, millis);
@@ -83,7 +83,7 @@ public final class TaskFixture implements Clusters.Part {
     return this;
   }
 
-  /** A replacement that waits: desired READY until then. */
+  /** Makes the task a delayed replacement, with desired state READY until {@code startAt}. */
   public TaskFixture startingAt(long startAt, long awaitUntil) {
     this.startAt = OptionalLong.of(startAt);
     this.awaitUntil = OptionalLong.of(awaitUntil);
@@ -95,13 +95,13 @@ public final class TaskFixture implements Clusters.Part {
     return this;
   }
 
-  /** Made by this run of a rolling update. */
+  /** Marks the task as created by this run of a rolling update. */
   public TaskFixture inRun(long run) {
     trial = Optional.of(Trial.in(run));
     return this;
   }
 
-  /** Made by this run of a rolling update, and seen to run at that time. */
+  /** Marks the task as created by this update run, and first seen running at that time. */
   public TaskFixture inRun(long run, long ranAtMillis) {
     trial = Optional.of(Trial.in(run).withRanAtMillis(ranAtMillis));
     return this;
@@ -112,7 +112,7 @@ public final class TaskFixture implements Clusters.Part {
     return this;
   }
 
-  /** One of a job, desired COMPLETE unless said otherwise. */
+  /** Makes the task part of this job iteration. Desired RUNNING becomes COMPLETE. */
   public TaskFixture run(long iteration) {
     jobIteration = Optional.of(new JobIteration(iteration));
     desired = desired == TaskState.RUNNING ? TaskState.COMPLETE : desired;

@@ -3,7 +3,7 @@ package dev.waggle.manager.core;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import java.time.Instant;
 
-/** Time as the test says, identities that count up. */
+/** A decision context with a clock that the test sets, and sequential ids. */
 public final class TestContext implements DecisionContext {
   private long clusterMillis;
   private long nextId = 1;

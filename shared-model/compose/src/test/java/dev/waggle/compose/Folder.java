@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A project's directory and shell, in memory. It records what is touched, as the command does. */
+/** A project's files and variables in memory. Like the CLI, it records which are read. */
 final class Folder implements Sources {
   /** Three lines, to which a test appends keys of the service. */
   static final String WEB = "services:\n  web:\n    image: web\n";
@@ -61,7 +61,7 @@ final class Folder implements Sources {
     return ComposeLoader.load(Optional.empty(), dialect, request, this);
   }
 
-  /** As a manager loads it. */
+  /** Loads the project from the sent sources alone, as a manager does. */
   Loaded load(StackSource sent) {
     return ComposeLoader.load(Optional.empty(), dialect, sent, Sources.of(sent));
   }

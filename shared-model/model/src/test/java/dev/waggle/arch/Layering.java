@@ -24,9 +24,9 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.Set;
 
 /**
- * Who may import whom. Each rule speaks of packages below {@code dev.waggle} by their role ({@code
- * core}, {@code adapter}, {@code app}), so that the very object that guards the production code is
- * also shown to refuse a planted violation.
+ * The ArchUnit rules for dependencies. They match packages below {@code dev.waggle} by role ({@code
+ * core}, {@code adapter}, {@code app}), so the same rule can be run on the production code and on a
+ * planted violation.
  */
 public final class Layering {
   private static final String CORE = "dev.waggle..core..";
@@ -40,7 +40,7 @@ public final class Layering {
 
   private Layering() {}
 
-  /** Specs, objects and the manager-agent protocol are values of the JDK's types. */
+  /** The model and the manager-agent protocol depend only on the JDK and each other. */
   public static ArchRule modelUsesTheJdkOnly() {
     return classes()
         .that(resideInAnyPackage(MODEL, PROTOCOL))
@@ -50,7 +50,7 @@ public final class Layering {
         .allowEmptyShould(true);
   }
 
-  /** One codec: outside it nobody in the shared module knows what JSON is made with. */
+  /** In the shared modules only the {@code json} package uses Jackson. */
   public static ArchRule jacksonIsInTheCodecOnly() {
     return noClasses()
         .that()
@@ -61,7 +61,7 @@ public final class Layering {
         .allowEmptyShould(true);
   }
 
-  /** A manager loads what a client has sent. It must never read its own files or variables. */
+  /** The Compose loader runs on managers, so it must not read local files or variables. */
   public static ArchRule composeReadsOnlyItsSources() {
     String compose = "dev.waggle..compose..";
     return noClasses()
@@ -81,7 +81,7 @@ public final class Layering {
         .accessTargetWhere(new ImpureAccess());
   }
 
-  /** The core is the domain and plain values; no library, no I/O, no concurrency. */
+  /** The core uses only the model and plain values: no library, no I/O, no concurrency. */
   public static ArchRule coreUsesOnlyItsOwn() {
     DescribedPredicate<JavaClass> always =
         resideInAnyPackage(
@@ -116,7 +116,7 @@ public final class Layering {
     return CompositeArchRule.of(outsideState).and(state).as("core uses only its own");
   }
 
-  /** Time, ids and chance are arguments of the core; one thread runs it. */
+  /** The core gets time, ids and randomness as arguments, and is single-threaded. */
   public static ArchRule coreHasNoClockNoChanceNoThread() {
     ArchRule calls =
         noClasses()
@@ -155,7 +155,7 @@ public final class Layering {
         .allowEmptyShould(true);
   }
 
-  /** Adapters meet in the core's types. */
+  /** Adapters do not import each other. They communicate through the core's types. */
   public static ArchRule adaptersDoNotKnowEachOther() {
     return slices()
         .matching("dev.waggle..adapter.(*)..")
@@ -164,7 +164,7 @@ public final class Layering {
         .allowEmptyShould(true);
   }
 
-  /** The composition root is nobody's library. */
+  /** No package outside {@code app}, the composition root, imports it. */
   public static ArchRule nobodyImportsTheApp() {
     return noClasses()
         .that()
@@ -175,7 +175,7 @@ public final class Layering {
         .allowEmptyShould(true);
   }
 
-  /** The wiring joins the packages below it: none of them imports it, and they form no cycle. */
+  /** The subpackages of {@code app} do not import {@code app} itself, and form no cycle. */
   public static ArchRule packagesOfTheAppStayApart() {
     ArchRule wiring =
         noClasses()
@@ -190,10 +190,7 @@ public final class Layering {
     return CompositeArchRule.of(wiring).and(cycles).as("packages of the app stay apart");
   }
 
-  /**
-   * Who needs a port asks for the port; which class stands behind it is the wiring's choice, or
-   * that of the adapter which has both.
-   */
+  /** Only {@code app} and the owning adapter may name a class that implements a core port. */
   public static ArchRule onlyTheAppNamesImplementations() {
     return classes()
         .that()
@@ -202,7 +199,7 @@ public final class Layering {
         .allowEmptyShould(true);
   }
 
-  /** Frameworks live at the edge; entities in the history alone. */
+  /** Only {@code adapter} and {@code app} use frameworks, and only the history uses JPA. */
   public static ArchRule frameworksStayAtTheEdge() {
     ArchRule frameworks =
         noClasses()
@@ -224,7 +221,7 @@ public final class Layering {
     return CompositeArchRule.of(frameworks).and(entities).as("frameworks stay at the edge");
   }
 
-  /** What an object needs comes through its constructor. */
+  /** Dependencies are injected through constructors, not fields. */
   public static ArchRule noFieldIsInjected() {
     return noFields()
         .should()
@@ -238,7 +235,7 @@ public final class Layering {
         .allowEmptyShould(true);
   }
 
-  /** One resource answers all requests, on any thread at once: nothing of one stays in it. */
+  /** A REST resource serves concurrent requests, so all of its fields are final. */
   public static ArchRule resourcesKeepNothing() {
     return fields()
         .that()
@@ -249,7 +246,7 @@ public final class Layering {
         .allowEmptyShould(true);
   }
 
-  /** State has an owner, not {@code static}. */
+  /** All static fields are final. */
   public static ArchRule noStaticFieldChanges() {
     return fields().that().areStatic().should().beFinal().allowEmptyShould(true);
   }

@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 
-/** What a rule says of the production code, and of a violation planted to be found. */
+/** Helpers that run an ArchUnit rule on production classes or on planted violations. */
 public final class Verdict {
   private Verdict() {}
 

@@ -81,7 +81,7 @@ final class RandomValues {
     return record(raw);
   }
 
-  /** Draws again what a record refuses. */
+  /** Generates a record, and retries if its constructor rejects the values. */
   private Object record(Class<?> type) {
     for (int tries = 0; tries < 50; tries++) {
       try {

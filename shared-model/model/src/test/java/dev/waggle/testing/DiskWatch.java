@@ -10,14 +10,13 @@ import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 
 /**
- * Sees what is written and what is forced to the disk, by the JVM's flight recorder. A test that
- * only kills processes does not notice a missing force: the page cache lives on.
+ * Records file writes and fsyncs with the JVM's flight recorder. A test that only kills processes
+ * does not notice a missing fsync, because the page cache survives.
  */
 public final class DiskWatch {
   private static final String WRITE = "jdk.FileWrite";
   private static final String FORCE = "jdk.FileForce";
 
-  /** Something that writes. */
   @FunctionalInterface
   public interface Action {
     void run() throws IOException;

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The paths in the API of all that a record can hold, as the codec finds them by reflection. */
+/** Lists the JSON paths of all fields of a record, as the codec finds them by reflection. */
 public final class FieldPaths {
   private final ApiSchemas schemas = new ApiSchemas();
   private final List<String> leaves = new ArrayList<>();

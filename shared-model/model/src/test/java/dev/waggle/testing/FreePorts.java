@@ -8,9 +8,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports for what listens later, below the range from which the system takes those of outgoing
- * connections: no connection takes one before it is listened on, and a node that comes back finds
- * its ports still free. Each JVM of one build has a part of them to itself.
+ * Hands out ports below the ephemeral range, so that no outgoing connection takes one before it is
+ * bound or while its node restarts. Each test JVM of a build has its own range.
  */
 public final class FreePorts {
   private static final int RANGE = 1_250;
@@ -20,9 +19,7 @@ public final class FreePorts {
 
   private FreePorts() {}
 
-  /**
-   * The first of {@code count} ports in a row on which nobody listens now; never twice the same.
-   */
+  /** Returns the first of {@code count} consecutive free ports. Each call moves on. */
   public static int inARow(int count) {
     for (int tried = 0; tried < RANGE; tried += count) {
       int first = FIRST + NEXT.getAndAdd(count) % RANGE;
@@ -33,15 +30,15 @@ public final class FreePorts {
     throw new IllegalStateException("no " + count + " free ports in a row");
   }
 
-  /** Such a port on loopback. */
+  /** Returns a free port on loopback. */
   public static InetSocketAddress address() {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), inARow(1));
   }
 
   private static boolean allFree(int first, int count) {
     for (int port = first; port < first + count; port++) {
-      // A process that is being spawned holds all open sockets for a moment. One that does not
-      // listen keeps nobody from binding its port.
+      // Probe without listening: a process being spawned briefly inherits all open sockets, and a
+      // listening one would block the port.
       try (Socket probe = new Socket()) {
         probe.setReuseAddress(true);
         probe.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));

@@ -25,11 +25,11 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** What must hold of networks, read from the objects alone and not from the state's indexes. */
+/** Checks network allocations from the objects alone, without the state's indexes. */
 public final class NetworkInvariants {
   private NetworkInvariants() {}
 
-  /** All that is handed out, each as often as it has a holder. */
+  /** Returns every allocated VNI, address, port and node number, once per holder. */
   public static List<String> held(Stream<StoredObject> objects) {
     List<StoredObject> all = objects.toList();
     List<String> held = new ArrayList<>();
@@ -93,7 +93,7 @@ public final class NetworkInvariants {
     return byId.values().stream().filter(network -> pool(network).isPresent()).toList();
   }
 
-  /** What has two holders. */
+  /** Returns the duplicate allocations and overlapping subnets. */
   public static List<String> doubles(Stream<StoredObject> objects) {
     List<StoredObject> all = objects.toList();
     Set<String> seen = new HashSet<>();

@@ -30,8 +30,8 @@ public final class PrivatePostgres implements AutoCloseable {
   }
 
   /**
-   * Starts one in an empty directory that others can reach; skips the test if PostgreSQL is not
-   * installed.
+   * Starts a server in an empty directory that other users can access; skips the test if PostgreSQL
+   * is not installed.
    */
   public static PrivatePostgres start(Path directory) throws IOException {
     Optional<Path> programs = programs();
@@ -77,7 +77,7 @@ public final class PrivatePostgres implements AutoCloseable {
     return run("psql", "-XAt", "-d", database, "-c", statement).lines().toList();
   }
 
-  /** Restarts it with TLS, by a self-signed certificate, or without. */
+  /** Restarts the server with or without TLS. The certificate is self-signed. */
   public void tls(boolean on) throws IOException {
     if (on) {
       run(
@@ -90,12 +90,12 @@ public final class PrivatePostgres implements AutoCloseable {
     launch();
   }
 
-  /** Starts it again on what it keeps. */
+  /** Starts the server on its existing data. */
   public void launch() throws IOException {
     run("pg_ctl", "start", "-l", "log", "-o", "-F -h 127.0.0.1 -k ''");
   }
 
-  /** Ends it as a crash would. */
+  /** Stops the server as a crash would. */
   @Override
   public void close() throws IOException {
     if (Files.exists(directory.resolve("data/postmaster.pid"))) {

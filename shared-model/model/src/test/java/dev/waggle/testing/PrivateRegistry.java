@@ -9,8 +9,8 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * Debian's registry on the loopback, where engines need no TLS to talk to it. Knows one user, and
- * gives nothing to others.
+ * Debian's registry on the loopback, where engines need no TLS to talk to it. It requires the login
+ * of its only user.
  */
 public final class PrivateRegistry implements AutoCloseable {
   private static final Path PROGRAM = Path.of("/usr/bin/docker-registry");
@@ -36,16 +36,15 @@ public final class PrivateRegistry implements AutoCloseable {
     this.process = launched();
   }
 
-  /** Whether there can be one on this machine. */
   public static boolean isInstalled() {
     return Files.isExecutable(PROGRAM);
   }
 
   /**
-   * Starts one.
+   * Starts a registry.
    *
-   * @param directory for all that it keeps
-   * @param prefix what runs the program, such as {@code nsenter}; empty for nothing
+   * @param directory the directory for its configuration and data
+   * @param prefix a command prefix such as {@code nsenter}; may be empty
    */
   public static PrivateRegistry start(Path directory, int port, List<String> prefix)
       throws IOException {
@@ -68,7 +67,7 @@ public final class PrivateRegistry implements AutoCloseable {
         .formatted(directory, name);
   }
 
-  /** How images in it begin. */
+  /** Returns {@code HOST:PORT}, the prefix of its image names. */
   public String name() {
     return name;
   }
@@ -81,7 +80,7 @@ public final class PrivateRegistry implements AutoCloseable {
     return Base64.getUrlEncoder().encodeToString(json.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Starts it again on what it keeps. */
+  /** Restarts the registry on its existing data. */
   public void launch() throws IOException {
     process = launched();
   }

@@ -84,7 +84,7 @@ public final class Recordings {
     }
   }
 
-  /** Shared by the tests of a JVM: change none of the trees. */
+  /** Returns all bodies. Tests share the JSON trees, so do not modify them. */
   public static List<Body> all() {
     return ALL;
   }

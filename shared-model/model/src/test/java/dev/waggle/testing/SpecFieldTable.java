@@ -1,7 +1,7 @@
 package dev.waggle.testing;
 
 /**
- * What comes of each field that a client can send. {@code SpecFieldsTest} holds that no field is
+ * The effect of each field that a client can send. {@code SpecFieldsTest} checks that no field is
  * missing. {@code FieldEffectsTest} of the agent and of the manager show each row to be true.
  *
  * <p>A section is {@code = RECORD PREFIX [CONTEXT]}, and a row {@code PATH FATE VALUE [CONTEXT]}.

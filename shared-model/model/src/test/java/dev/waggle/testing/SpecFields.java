@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** The rows of {@link SpecFieldTable}: for each field two requests that differ only in it. */
 public final class SpecFields {
-  /** The least request of each kind. */
+  /** The minimal request of each kind. */
   public static final Map<Class<? extends Record>, String> ROOTS =
       Map.of(
           ServiceSpec.class,
@@ -34,11 +34,11 @@ public final class SpecFields {
 
   private SpecFields() {}
 
-  /** What comes of a field. */
+  /** The effect of setting a field. */
   public enum Fate {
-    /** The engine gets another request, or the container other files. */
+    /** It changes the request to the engine, or the container's files. */
     ENGINE,
-    /** The managers decide otherwise. */
+    /** It changes a decision of the managers. */
     DECISION,
     WARNING,
     REFUSAL,
@@ -72,7 +72,7 @@ public final class SpecFields {
     return rows;
   }
 
-  /** The least request of that kind with one value more. */
+  /** Returns the minimal request of that kind plus one value. */
   public static String request(Class<?> root, String path, String value) {
     return EngineJson.api().toJson(merged(parsed(ROOTS.get(root)), nested(path, parsed(value))));
   }
@@ -112,7 +112,7 @@ public final class SpecFields {
         name.endsWith("[]") ? Map.of(name.replace("[]", ""), List.of(value)) : Map.of(name, value));
   }
 
-  /** Lists of one element are merged as that element is. */
+  /** Merges two JSON values. For one-element lists it merges the elements. */
   private static Object merged(Object base, Object more) {
     if (base instanceof Map<?, ?> one && more instanceof Map<?, ?> other) {
       Map<Object, Object> all = new TreeMap<>(one);

@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
 
-/** Sockets of this machine to which a test's peers speak TLS. */
+/** Opens TLS server sockets for tests. */
 public final class TlsListeners {
   private static final int BACKLOG = 10;
 

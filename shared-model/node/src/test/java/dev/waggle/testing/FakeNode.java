@@ -22,8 +22,8 @@ public final class FakeNode implements AutoCloseable {
   private final Thread thread;
 
   /**
-   * @param answer what is sent for a request (head and body), byte for byte; empty: nothing, and
-   *     the connection stays open until the client closes it
+   * @param answer maps a raw request to the raw response; if that is empty, the connection stays
+   *     open until the client closes it
    */
   public FakeNode(Path socket, Function<String, String> answer) {
     this.socket = socket;

@@ -93,7 +93,7 @@ public final class NetworkFixtures {
     return spec.withEndpointSpec(EndpointSpec.EMPTY.withPorts(all));
   }
 
-  /** Of a host that lacks nothing but a tunnel; its address ends with the number in its name. */
+  /** Returns a healthy report without a tunnel key. The address ends with the node's number. */
   public static NetworkReport report(String node) {
     return new NetworkReport(
         Optional.of(NetworkForm.MESH),
@@ -126,7 +126,7 @@ public final class NetworkFixtures {
         List.of());
   }
 
-  /** One node with one task, which is coming. */
+  /** Returns a table of one node and one task that is still starting. */
   public static NetworkTable tableOfOneTask() {
     MemberRow task =
         guest(1, new NetworkId("n".repeat(25)), "10.0.0.2")

@@ -24,7 +24,7 @@ public final class SmallDisk implements AutoCloseable {
     this.filler = mount.resolve("filler");
   }
 
-  /** The test is skipped where nothing may be mounted. */
+  /** Mounts a tmpfs of this size, or skips the test if mounting is not allowed. */
   public static SmallDisk mount(Path dir, int kilobytes) throws IOException {
     Files.createDirectories(dir);
     boolean mounted = run("mount", "-t", "tmpfs", "-o", "size=" + kilobytes + "k", "tmpfs", dir);
@@ -70,7 +70,7 @@ public final class SmallDisk implements AutoCloseable {
     useUpInodes(100);
   }
 
-  /** The same on a disk that may have up to so many files already. */
+  /** Limits the disk to {@code total} inodes, including those in use, and uses them up. */
   public void useUpInodes(int total) {
     assertThat(run("mount", "-o", "remount,nr_inodes=" + total, mount)).isTrue();
     try {
@@ -82,7 +82,7 @@ public final class SmallDisk implements AutoCloseable {
     }
   }
 
-  /** Fills it, and until {@link #free} takes at once whatever others release. */
+  /** Fills the disk, and keeps taking any released space until {@link #free}. */
   public void keepFull() throws IOException {
     fill();
     filling = true;

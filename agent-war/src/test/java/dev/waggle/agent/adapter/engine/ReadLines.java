@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
 
-/** The whole lines that an output gives, those of stderr behind a "!". */
+/** Collects the complete lines of a task's output. Lines from stderr start with "!". */
 public final class ReadLines implements TaskOutput.Sink {
   public final List<String> lines = new ArrayList<>();
   public final List<Long> times = new ArrayList<>();
   private final StringBuilder out = new StringBuilder();
   private final StringBuilder err = new StringBuilder();
 
-  /** Reads it to its end and closes it. */
+  /** Reads the output to its end and closes it. */
   public static ReadLines of(TaskOutput output) throws IOException {
     try (output) {
       return new ReadLines().until(output, TaskOutput.Flow.ENDED);

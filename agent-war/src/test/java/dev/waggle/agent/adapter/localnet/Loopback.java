@@ -11,7 +11,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sockets on this machine that play tasks and clients, and are closed together. */
+/** Sockets on this machine that act as tasks and clients, and are closed together. */
 final class Loopback {
   static final String HERE = "127.0.0.1";
   static final int PATIENCE_MILLIS = 30_000;
@@ -33,7 +33,7 @@ final class Loopback {
     return patient(task.accept());
   }
 
-  /** Fails unless a new client of the port is heard by this task. */
+  /** Asserts that a new connection to the port reaches this task. */
   void assertLeads(int port, ServerSocket task) throws IOException {
     connect(port).getOutputStream().write(7);
     assertThat(accept(task).getInputStream().read()).isEqualTo(7);

@@ -1,6 +1,6 @@
 package dev.waggle.agent.adapter.managerlink;
 
-/** The way to a {@link TestManager}. */
+/** Creates a client without TLS for a {@link TestManager}. */
 public final class PlainManagers {
   private PlainManagers() {}
 

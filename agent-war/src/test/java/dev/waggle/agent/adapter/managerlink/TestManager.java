@@ -30,11 +30,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * A manager as an agent sees one, without a swarm behind it: it says what the test puts into it.
- */
+/** A fake manager for an agent to connect to. It sends the messages that the test queues. */
 public final class TestManager implements AutoCloseable {
-  /** Stands in {@link #stream} for the end of the stream. */
+  /** Marks the end of {@link #stream}. */
   private static final ManagerMessage END = new ManagerMessage.KeepAlive(-1);
 
   public final List<Hello> hellos = new CopyOnWriteArrayList<>();
@@ -71,33 +69,33 @@ public final class TestManager implements AutoCloseable {
     stream.add(message);
   }
 
-  /** Ends the session: no request of it is known any more. */
+  /** Ends the session: its further requests get 404. */
   public void endSession() {
     sessions.incrementAndGet();
     stream.add(END);
   }
 
-  /** From now on it does not lead. */
+  /** Redirects new sessions to this leader. */
   public void redirectTo(ManagerAddress other) {
     leader = Optional.of(other);
   }
 
-  /** From now on it opens no session, for it is in that life of the swarm. */
+  /** Refuses new sessions with the answer that the swarm is in this later epoch. */
   public void answerFromLaterLife(long life) {
     laterLife = OptionalLong.of(life);
   }
 
-  /** From now on nothing more is said on any stream, not even that it lives. */
+  /** Sets whether the streams drop all messages, including keep-alives. */
   public void fallSilent(boolean nowSilent) {
     silent = nowSilent;
   }
 
-  /** Whether each request is answered as one with a key that is not listed. */
+  /** Sets whether every request is refused as if the node's key were not listed. */
   public void refuseKey(boolean nowRefusing) {
     refusingKey = nowRefusing;
   }
 
-  /** From now on no status is taken. */
+  /** Sets whether status reports are refused with 503. */
   public void refuseReports(boolean nowRefusing) {
     refusing = nowRefusing;
   }
@@ -174,7 +172,7 @@ public final class TestManager implements AutoCloseable {
     BlockingQueue<ManagerMessage> mine = stream;
     OutputStream out = exchange.getResponseBody();
     try {
-      out.flush(); // newer JDKs hold the head back, and a silent stream would never begin
+      out.flush(); // newer JDKs buffer the headers, so a silent stream would never begin
       while (true) {
         ManagerMessage next = mine.poll(500, TimeUnit.MILLISECONDS);
         if (next == END) {

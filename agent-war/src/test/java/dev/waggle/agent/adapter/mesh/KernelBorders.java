@@ -8,7 +8,10 @@ import dev.waggle.protocol.network.NetworkTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The scenes of {@link KernelMeshIT} in which overlays and the host's own networks meet. */
+/**
+ * The tests of {@link KernelMeshIT} for traffic between overlays and the host's own networks. A
+ * "desk" is a computer on the LAN whose address lies in an overlay's subnet.
+ */
 interface KernelBorders {
   ShopMachines machines();
 
@@ -177,7 +180,7 @@ interface KernelBorders {
             .formatted(hook, match));
   }
 
-  /** Ends the counting, after a round trip that no earlier packet can be behind. */
+  /** Returns the packet count and removes the counter. A round trip flushes packets first. */
   private int counted(String host) {
     peer("host9", "ask 10.71.0." + host.substring("host".length()) + " 80");
     return Integer.parseInt(

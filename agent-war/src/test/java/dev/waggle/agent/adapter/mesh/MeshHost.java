@@ -28,15 +28,15 @@ import java.util.stream.Collectors;
 
 /**
  * A {@link MeshPlane} in a JVM of its own, which runs in the network namespace of a machine. It has
- * a {@code /dev/null} of its own, and a directory for stand-ins at the head of its PATH. Its
+ * a {@code /dev/null} of its own, and a directory for stub programs at the head of its PATH. Its
  * sockets of wireguard-go are its own, too: tests that run side by side give their tunnels the same
  * names.
  */
 final class MeshHost implements AutoCloseable {
-  /** The bridge of a network of the played engine's own. */
+  /** The bridge of a local network on the fake engine. */
   static final String PROJECT = "br-0123456789ab";
 
-  /** Where a host port of that engine leads. */
+  /** The target of a host port on the fake engine. */
   static final Audit.Proxied PROXIED = new Audit.Proxied("10.200.1.13", "tcp", 5432);
 
   private static final String ISOLATED =
@@ -54,7 +54,7 @@ final class MeshHost implements AutoCloseable {
   private final BufferedReader answers;
   private final String key;
 
-  /** One line to the other JVM. */
+  /** A request to the other JVM, sent as one line of JSON. */
   record Asked(Site site, boolean repair, Step step) {}
 
   enum Step {
@@ -96,7 +96,7 @@ final class MeshHost implements AutoCloseable {
     return key;
   }
 
-  /** Puts a script of {@code /mesh} in place of a program, which it finds in {@code $real}. */
+  /** Replaces a program with a script of {@code /mesh}. {@code $real} names the original. */
   void standIn(String program, String script) throws IOException {
     Path file = programs.resolve(program);
     Files.writeString(
@@ -112,7 +112,7 @@ final class MeshHost implements AutoCloseable {
     Files.delete(programs.resolve(program));
   }
 
-  /** What its runtime says from the next {@link Step#REFRESH} on; empty for plain processes. */
+  /** Sets the DNS clients for the next {@link Step#REFRESH}; empty for the process runtime. */
   void play(Optional<DnsClients> clients) throws IOException {
     Path file = programs.resolveSibling(CLIENTS);
     Files.deleteIfExists(file);
@@ -131,7 +131,7 @@ final class MeshHost implements AutoCloseable {
         .strip();
   }
 
-  /** What it has to complain of, in its log too; empty if all is well. */
+  /** Applies the site and returns the reported and logged problems; empty if there are none. */
   String apply(Site site, boolean repair) {
     return ask(new Asked(site, repair, Step.APPLY));
   }
@@ -141,12 +141,12 @@ final class MeshHost implements AutoCloseable {
     return ask(new Asked(site, false, Step.CHECK_PEERS));
   }
 
-  /** The MTU that it finds for each of its IPv6 addresses. */
+  /** Returns the MTU that the host detects for each of its IPv6 addresses. */
   String ipv6Mtus(Site site) {
     return ask(new Asked(site, false, Step.IPV6_MTUS));
   }
 
-  /** While the engine is stopped, the last site is applied whenever the plane asks for it. */
+  /** Runs a step. While the engine is stopped, the plane reapplies the last site on demand. */
   void engine(Step step, Site site) {
     ask(new Asked(site, false, step));
   }

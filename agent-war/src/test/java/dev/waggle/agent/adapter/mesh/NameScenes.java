@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The names of {@code host1} in the {@link ShopMachines}, mostly as they are beside an engine. */
+/** DNS tests for {@code host1} of the {@link ShopMachines}, mostly with a fake engine. */
 final class NameScenes {
   private static final Duration BUDGET = Duration.ofSeconds(30);
   private static final String FILES = "cd /run/waggle-networks/$(stat -Lc %i /proc/self/ns/net); ";
@@ -74,11 +74,11 @@ final class NameScenes {
               .asString()
               .contains(".parts/");
 
-          // So many lines are loaded at once, on a signal.
+          // A change this large is loaded by a signal to dnsmasq.
           awaitAnswer(withAliases(Shop.TABLE, "other"), "other999 A", "NOERROR 10.200.1.14");
           assertThat(dig("alias999 A")).isEqualTo("REFUSED");
 
-          // A short part is noticed without one.
+          // dnsmasq notices a small file without a signal.
           NetworkTable moved = withWeb2At(withAliases(Shop.TABLE, "other"), "10.200.1.112");
           awaitAnswer(moved, "web2 A", "NOERROR 10.200.1.112");
           awaitAnswer(
@@ -135,7 +135,7 @@ final class NameScenes {
             .withNames(List.of("late"))
             .withAddresses(List.of(MemberRow.Address.of(Shop.FRONT.id(), "10.200.1.77")));
     world.plug(late, "host1");
-    // As an engine's resolver: on a port of its choice, which rules of the namespace lead to.
+    // Imitates the engine's resolver, which listens on an arbitrary port behind a DNAT rule.
     world.sh(
         "late",
         """
@@ -200,12 +200,12 @@ final class NameScenes {
       }
       assertThat(world.peer("web1", "watched")).isEqualTo("NOERROR 10.200.1.2");
     } finally {
-      // Not deleted: the resolvers would be replaced during another scene.
+      // Not deleted: the resolvers would be replaced during another test.
       host.sh("mv " + copy + " " + copy + ".old");
     }
   }
 
-  /** The file that each resolver runs. */
+  /** Returns the executable of each resolver process. */
   private List<String> programs() {
     return world
         .sh("host1", FILES + "for p in $(cat names-*.pid); do readlink /proc/$p/exe || :; done")
@@ -221,7 +221,7 @@ final class NameScenes {
     assertThat(world.peer("web1", open)).isEqualTo("silence");
     assertThat(world.sh("host1", FILES + "stat -c %a names-*.hosts names-*.servers").lines())
         .containsOnly("600");
-    // The address of a task with a way out, on the bridge of an internal network.
+    // The address of a task with external access, on the bridge of an internal network.
     assertThat(world.sh("host1", "nft list map ip waggle askers").replaceAll("\\s+", " "))
         .contains("\"wb-front0000000\" . 10.200.1.11 . 10.200.1.1 ")
         .doesNotContain("\"wb-back00000000\" . 10.200.1.11 ");

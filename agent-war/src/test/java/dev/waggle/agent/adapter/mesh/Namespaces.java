@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Machines and tasks as network namespaces, without a way to anything else. Each has a peer in it
- * that answers and asks.
+ * Machines and tasks as isolated network namespaces. Each runs {@code peer.py}, which is both a
+ * server and a client.
  */
 final class Namespaces implements AutoCloseable {
   private final String prefix = "mesh" + ProcessHandle.current().pid();
@@ -34,9 +34,7 @@ final class Namespaces implements AutoCloseable {
     return prefix + of;
   }
 
-  /**
-   * A machine {@code hostN} with the addresses 10.71.0.N and 10.71.0.10N, as strict as hosts come.
-   */
+  /** Adds {@code hostN} at 10.71.0.N and 10.71.0.10N, with strict rp_filter and FORWARD DROP. */
   void machine(int number) {
     String host = "host" + number;
     add(host);
@@ -55,7 +53,7 @@ final class Namespaces implements AutoCloseable {
     startPeer(host);
   }
 
-  /** A computer of the LAN with these addresses, which the machines have a route to. */
+  /** Adds {@code desk}, a LAN computer with these addresses, and the machines' routes to it. */
   void desk(List<String> addresses, List<String> machines) {
     add("desk");
     sh("hub", "ip link add desk up master hub type veth peer name eth0 netns " + name("desk"));
@@ -68,7 +66,7 @@ final class Namespaces implements AutoCloseable {
     startPeer("desk");
   }
 
-  /** A container on a network of the engine's own, as Compose creates one for a project. */
+  /** Adds a container on a local bridge network, like the one of a Compose project. */
   void project(String host, String bridge) {
     add("project");
     sh(
@@ -84,7 +82,7 @@ final class Namespaces implements AutoCloseable {
     startPeer("project");
   }
 
-  /** Puts a task on the bridges of its machine; its way out is its last network's. */
+  /** Connects a task to its machine's bridges. Its last network has the default route. */
   void plug(MemberRow member, String host) {
     String task = member.names().get(0);
     if (!made.contains(task)) {
@@ -124,12 +122,12 @@ final class Namespaces implements AutoCloseable {
         .strip();
   }
 
-  /** Of a process in the namespace. */
+  /** Returns the pid of a process in the namespace. */
   long pid(String in) {
     return peers.get(in).pid();
   }
 
-  /** Has the peer of a namespace do one of the commands of {@code peer.py}. */
+  /** Runs a command of {@code peer.py} in a namespace and returns its output. */
   String peer(String in, String command) {
     try {
       Process peer = peers.get(in);

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A runtime that a test can stop, and whose audit it dictates. */
+/** A fake runtime. The test can stop it and set the result of its audit. */
 final class PlayedBridges implements Bridges {
   /** Empty if the audit fails. */
   volatile Optional<Audit> audit = Optional.of(Audit.CLEAN);
 
-  /** A file with its {@link DnsClients}; while there is none it runs plain processes. */
+  /** A file with the {@link DnsClients}. Without the file this acts as the process runtime. */
   volatile Optional<Path> clients = Optional.empty();
 
   private final Function<Site, Kept> maker;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class ShopMachines implements AutoCloseable {
   static final List<Integer> ALL = List.of(1, 2, 3);
 
-  /** Of a desk on the LAN: free ones in two overlays, a task's, a gateway's and a virtual one. */
+  /** A LAN computer's addresses inside overlays: two unused, a task's, a gateway's, a VIP. */
   static final List<String> DESKS =
       List.of("10.200.1.77", "10.200.0.77", "10.200.1.11", "10.200.0.1", "10.200.1.6");
 
@@ -89,7 +89,7 @@ final class ShopMachines implements AutoCloseable {
     assertThat(apply(machine, table, true)).isEmpty();
   }
 
-  /** Returns what the machine complains of. */
+  /** Applies the table on a machine and returns the problems that it reports. */
   String apply(int machine, NetworkTable table, boolean repair) {
     List<NodeRow> keyed =
         table.nodes().stream()
@@ -98,7 +98,7 @@ final class ShopMachines implements AutoCloseable {
     return host(machine).apply(Shop.site(machine, table.withNodes(keyed)), repair);
   }
 
-  /** Has a task ask its gateway for a name. */
+  /** Sends a DNS query from a task to its gateway. */
   String dig(String task, String question) {
     return world.peer(
         task,

@@ -102,7 +102,7 @@ public final class TableBenchmark {
     }
   }
 
-  /** The four changes by which a task on another node is replaced. */
+  /** Applies the four table changes that replace a task on another node. */
   private void replace(int turn) throws IOException, InterruptedException {
     MemberRow old = task(1 + turn);
     MemberRow fresh = task(nodes * TASKS_OF_A_NODE + 1 + turn);
@@ -180,7 +180,7 @@ public final class TableBenchmark {
         List.of(new MeshPort(PortProtocol.TCP, 10_000 + number, 80)));
   }
 
-  /** As if decoded: it shares no object with another row. */
+  /** Builds a row that shares no object with another row, like a decoded one. */
   private MemberRow task(int number) {
     ServiceRow service = service(number / TASKS_OF_A_NODE % services);
     String id = id("task", number);
@@ -206,7 +206,7 @@ public final class TableBenchmark {
     return new BigInteger(160, random).setBit(160).toString(36).substring(2, 27);
   }
 
-  /** Bridges without an engine, beside which names are served as they are beside one. */
+  /** The process runtime's bridges, with DNS served as it is for a Docker Engine. */
   private record EngineLike(Bridges real) implements Bridges {
     @Override
     public Kept keep(Site site) {
@@ -239,7 +239,7 @@ public final class TableBenchmark {
     }
   }
 
-  /** What has been spent so far, in the order of the printed columns. */
+  /** The resources used so far, in the order of the printed columns. */
   private record Cost(List<Double> values) {
     private static final List<String> COLUMNS =
         List.of("agent ms", "programs ms", "dnsmasq ms", "allocated MB", "written kB", "clock ms");

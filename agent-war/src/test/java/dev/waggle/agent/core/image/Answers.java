@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
-/** A leader whose specs name no image. */
+/** The answers of a leader that reports every image as unused. */
 public final class Answers {
   public static final Fence FENCE = TestTasks.fence(1, 9);
   public static final AssignedWork WORK =

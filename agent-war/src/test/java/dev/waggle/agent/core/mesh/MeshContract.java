@@ -12,14 +12,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Who gets a connection in the {@link Shop}, and whom he sees: asked of the plan and of real
- * kernels alike.
+ * Tests which task of the {@link Shop} gets a connection, and which client address it sees. Runs
+ * against both the plan and real kernels.
  */
 public abstract class MeshContract {
   protected static final String REFUSED = "refused";
   protected static final String SILENCE = "silence";
 
-  /** All machines put this table into effect. */
+  /** Applies this table on all machines. */
   protected abstract void tell(NetworkTable table);
 
   /**
@@ -32,7 +32,7 @@ public abstract class MeshContract {
    */
   protected abstract Set<String> ask(String from, String address, int port);
 
-  /** The addresses that a task is told for a name. */
+  /** Returns the addresses that a name resolves to in a task. */
   protected abstract List<String> resolve(String task, String name);
 
   /** Starts tasks that the {@link Shop#TABLE} lacks. */
@@ -178,7 +178,7 @@ public abstract class MeshContract {
     assertThat(resolve("web2", "tasks.db")).isEmpty();
   }
 
-  /** What a task sees of a client on the first machine. */
+  /** Returns the source address that a task sees for a client on the first machine. */
   protected String localClient() {
     return "10.71.0.1";
   }

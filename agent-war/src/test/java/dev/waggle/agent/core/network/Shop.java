@@ -69,7 +69,7 @@ public final class Shop {
 
   private Shop() {}
 
-  /** The id of what has this name. */
+  /** Derives an id from a name. */
   public static String id(String name) {
     return (name.replace("_", "") + "0".repeat(25)).substring(0, 25);
   }
@@ -104,7 +104,7 @@ public final class Shop {
     return TABLE.changed(NetworkTable.EMPTY.withNodes(List.of(nodes)), List.of());
   }
 
-  /** The table with so many more services, each with a port from 20000 on, served by web1. */
+  /** The table with {@code count} more services, each with a port from 20000 on, served by web1. */
   public static NetworkTable withServices(int count) {
     List<ServiceRow> services = new ArrayList<>();
     List<MemberRow> tasks = new ArrayList<>();
@@ -118,7 +118,7 @@ public final class Shop {
 
   /**
    * The table after ingress was enlarged. The third machine has its address on the extension, and
-   * so have the tasks web3 there and vpn2 on the second machine, which take the others' places.
+   * so have the tasks web3 there and vpn2 on the second machine, which replace web2 and vpn1.
    */
   public static NetworkTable enlarged() {
     NetworkRow more =

@@ -3,12 +3,12 @@ package dev.waggle.it.compat.script;
 import dev.waggle.it.compat.AllowedDifferences;
 import java.util.List;
 
-/** What of Waggle's answer is not as Docker's, in spite of what is allowed. The order counts. */
+/** Finds the disallowed differences between two answers, including their line order. */
 record Differences(AllowedDifferences allowed) {
   /**
    * Docker's lines as {@code -}, Waggle's as {@code +}; empty if the answers are alike.
    *
-   * @param title script, line and command, which the entries of the list are for
+   * @param title the script, line and command, which the allowed entries are matched against
    */
   List<String> between(String title, List<String> docker, List<String> waggle) {
     List<String> differences = allowed.between(title, docker, waggle);

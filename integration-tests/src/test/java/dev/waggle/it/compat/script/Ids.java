@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Ids of one answer, by the order in which they appear. An id and its beginning, which tables show,
- * count as one.
+ * Numbers the ids in one answer in order of appearance. An id and its short form, which tables
+ * show, get the same number.
  */
 final class Ids {
   private static final int SHORT = 12;
 
-  /** One short id in fifty has no digit: alone in its line that is one, elsewhere a word. */
+  /** One short id in fifty has no digit. Twelve letters are an id only if alone on a line. */
   private static final Pattern ID =
       Pattern.compile(
           "(?<![0-9a-z])(?:sha256:[0-9a-f]{64}|[0-9a-f]{64}|[0-9a-z]{25}|(?=[a-z]*\\d)[0-9a-z]{12})(?![0-9a-z])"
@@ -32,7 +32,7 @@ final class Ids {
     return ID.matcher(text).replaceAll(m -> Matcher.quoteReplacement(name(m.group())));
   }
 
-  /** The same for what is an id for sure, even if no digit is in it. */
+  /** Like {@link #plain}, for text that is known to be an id even without a digit. */
   String known(String id) {
     return id.matches("[0-9a-z]{12}") ? name(id) : plain(id);
   }

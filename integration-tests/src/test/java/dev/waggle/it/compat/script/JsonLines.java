@@ -14,20 +14,20 @@ import java.util.regex.Pattern;
 
 /**
  * JSON as one line per value, with its path and type, in the order of the paths. Null, empty and
- * absent are three things.
+ * absent are distinct.
  */
 final class JsonLines {
-  /** What says where and when, not what: that it is there is compared, its value is not. */
+  /** Fields that vary between runs or hosts. Only their presence is compared. */
   private static final Pattern NOT_COMPARED =
       Pattern.compile(
           ".*/(?:Version|SpecVersion|JobIteration)/Index|.*/(?:Pid|PID|TrustRoot|CertIssuer\\w+)"
               + "|.*/(?:SandboxKey|MacAddress|Gateway|IPAddress|EngineVersion|MemoryBytes)");
 
-  /** What depends on the machine's engine even in how much there is of it. */
+  /** Fields whose very presence depends on the machine's engine. */
   private static final Pattern LEFT_OUT =
       Pattern.compile(".*/(?:GraphDriver|Plugins|MaskedPaths)/.*");
 
-  /** What a new client gets from Waggle, and not from an engine with an older API. */
+  /** Fields that a new client gets from Waggle, and not from an engine with an older API. */
   private static final Pattern NEWER = Pattern.compile("/\\d+/(?:EnableIPv4|Status/IPAM/.*)");
 
   private static final Pattern MOUNT = Pattern.compile("^(?:/\\d+)?/Mounts/\\d+/");
@@ -36,7 +36,7 @@ final class JsonLines {
 
   private JsonLines() {}
 
-  /** Its values; what is not JSON as its lines. */
+  /** Returns one line per JSON value, or the plain lines if the output is not JSON. */
   static List<String> of(String output) {
     List<String> lines = new ArrayList<>();
     try (JsonParser json = new JsonFactory().createParser(output)) {
@@ -58,9 +58,7 @@ final class JsonLines {
     return mountsByDestination(lines).stream().sorted().toList();
   }
 
-  /**
-   * Engines list a container's mounts in any order: an index says less than where it is mounted.
-   */
+  /** Keys mounts by destination instead of index, because engines list them in any order. */
   private static List<String> mountsByDestination(List<String> lines) {
     Map<String, String> destinations = new HashMap<>();
     for (String line : lines) {

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An answer as lines without what is different in every swarm and at every moment: ids, times,
- * ages, tokens, chosen ports, names and addresses of machines, versions, padding.
+ * Turns an answer into lines and masks the values that vary between runs: ids, times, ages, tokens,
+ * chosen ports, names and addresses of machines, versions, padding.
  */
 final class Normaliser {
   private static final Map<Pattern, String> CHANGING = new LinkedHashMap<>();
@@ -40,15 +40,12 @@ final class Normaliser {
 
   private final Map<String, String> names;
 
-  /**
-   * @param names what to write for what a machine is called, longest first where one contains
-   *     another
-   */
+  /** Takes the replacements for machine names. A name must precede any name that it contains. */
   Normaliser(Map<String, String> names) {
     this.names = new LinkedHashMap<>(names);
   }
 
-  /** What is compared, the exit code as the last line. */
+  /** Returns the lines to compare. The last one is the exit code. */
   List<String> lines(Script.View view, Command.Answer answer) {
     Ids ids = new Ids(view != Script.View.SORTED);
     List<String> lines =
@@ -101,7 +98,7 @@ final class Normaliser {
     return ids.plain(inOrder(text));
   }
 
-  /** Who uses a secret or config is listed in the order of ids that are drawn anew each time. */
+  /** Sorts the services that use a secret or config. Errors list them by their random ids. */
   private static String inOrder(String text) {
     return USERS
         .matcher(text)
@@ -114,7 +111,7 @@ final class Normaliser {
                             .collect(joining(", "))));
   }
 
-  /** Of every bar and of the whole what was written last, then what was written once. */
+  /** Returns the final state of each progress bar, then the other distinct lines. */
   private static List<String> last(List<String> lines) {
     Map<String, String> bars = new LinkedHashMap<>();
     List<String> others = new ArrayList<>();

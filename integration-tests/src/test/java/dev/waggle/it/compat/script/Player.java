@@ -9,13 +9,13 @@ import java.util.Optional;
 
 /** Plays scripts on one swarm, one after the other, and cleans up after each. */
 final class Player {
-  /** Docker itself takes under half a minute for the slowest of what is awaited. */
+  /** The slowest awaited step takes Docker less than half a minute. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  /** How long what ran may take to be removed after its service. */
+  /** How long containers may remain after their service is removed. */
   private static final Duration LEFT_BEHIND = Duration.ofSeconds(30);
 
-  /** How long an answer that contains what it should may go on to differ from Docker's. */
+  /** How long to wait for an answer to equal Docker's after it matches the awaited pattern. */
   private static final Duration TO_BE_ALIKE = Duration.ofSeconds(15);
 
   private static final Duration PAUSE = Duration.ofMillis(250);
@@ -42,10 +42,10 @@ final class Player {
   }
 
   /**
-   * Plays one.
+   * Runs one script.
    *
-   * @param docker what Docker has answered, which an answer that is awaited is to become; empty
-   *     when Docker is who plays
+   * @param docker Docker's answers, which awaited answers should converge to; empty when the script
+   *     runs on Docker
    */
   Answers play(Script script, Optional<Answers> docker) {
     List<Script.Line> lines = new ArrayList<>(script.lines());
@@ -79,7 +79,7 @@ final class Player {
     return new Answers(answers, complete);
   }
 
-  /** How a line of a script is called in recordings, reports and the list of what may differ. */
+  /** Returns the title of a script line in recordings, reports and the allowed differences. */
   static String title(Script script, Script.Line line) {
     return (script.name() + " " + line.number() + ": " + line.title())
         .replaceAll("\\s*\n\\s*", " ");
@@ -92,12 +92,7 @@ final class Player {
     return titles;
   }
 
-  /**
-   * An answer.
-   *
-   * @param lines what of it is compared
-   * @param holds whether it contains what it must
-   */
+  /** An answer, its compared lines, and whether it matches the awaited pattern. */
   private record Seen(Command.Answer answer, List<String> lines, boolean holds) {}
 
   private Seen see(Script.Line line) {

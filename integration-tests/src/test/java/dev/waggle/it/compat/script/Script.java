@@ -7,15 +7,15 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** A script, with its placeholders drawn. */
+/** A parsed script, with random values filled in for its placeholders. */
 record Script(String name, List<Line> lines) {
-  /** What of an answer is compared. */
+  /** The part of an answer that is compared. */
   enum View {
     /** Every line. */
     TEXT,
     /** Every line, in whatever order. */
     SORTED,
-    /** Of a progress display what it shows at the end. */
+    /** The final state of a progress display. */
     LAST,
     /** JSON, value by value; the order of keys means nothing. */
     JSON
@@ -24,10 +24,10 @@ record Script(String name, List<Line> lines) {
   /**
    * One command.
    *
-   * @param number of its first line in the file
-   * @param host the machine whose client types it
-   * @param until what the answer must contain before it counts; null if the first answer counts
-   * @param variable what the output is kept as instead of being compared; null if it is compared
+   * @param number the number of its first line in the file
+   * @param host the machine that runs it
+   * @param until repeats the command until the answer matches; null to run it once
+   * @param variable stores the output under this name instead of comparing it; may be null
    */
   record Line(
       int number,
@@ -36,7 +36,6 @@ record Script(String name, List<Line> lines) {
       @Nullable Pattern until,
       @Nullable String variable,
       String words) {
-    /** How the script says it, for people. */
     String title() {
       String where = host == 1 ? "" : "w" + host + ": ";
       return where + (until == null ? "" : "until /" + until + "/: ") + words;
@@ -52,7 +51,7 @@ record Script(String name, List<Line> lines) {
     lines = List.copyOf(lines);
   }
 
-  /** Reads a script; fails on what it does not understand. */
+  /** Reads a script; fails on a syntax error. */
   static Script parse(String name, String text, long seed) {
     Draws draws = new Draws(seed, name);
     List<Line> lines = new ArrayList<>();

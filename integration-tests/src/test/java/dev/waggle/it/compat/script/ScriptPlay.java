@@ -19,8 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * All scripts on one swarm of Waggle. Docker's answers are recorded ones, or those of a real swarm
- * that plays one script ahead.
+ * Runs all scripts on one swarm of Waggle. Docker's answers are recorded ones, or those of a real
+ * swarm that plays one script ahead.
  */
 final class ScriptPlay {
   private final Map<Script, CompletableFuture<Answers>> docker = new LinkedHashMap<>();
@@ -32,7 +32,7 @@ final class ScriptPlay {
 
   /**
    * @param recordings where Docker's answers are
-   * @param kept a directory for what both wrote and the logs of all nodes
+   * @param kept a directory for both transcripts and the logs of all nodes
    */
   ScriptPlay(List<Script> scripts, long seed, Path recordings, Path kept, Differences differences) {
     this.recordings = recordings;
@@ -45,7 +45,7 @@ final class ScriptPlay {
     }
   }
 
-  /** Plays all on Docker and keeps what it answers. */
+  /** Runs all scripts on Docker and saves the answers. */
   void record() throws Exception {
     playOn("docker", Swarms.OF_SCRIPTS.ofDocker(), docker);
     docker.forEach(
@@ -59,11 +59,7 @@ final class ScriptPlay {
     return answers;
   }
 
-  /**
-   * Plays all on Waggle.
-   *
-   * @param live whether Docker plays, too
-   */
+  /** Runs all scripts on Waggle and, if {@code live}, on Docker too. */
   void play(boolean live) throws Exception {
     if (!live) {
       for (Map.Entry<Script, CompletableFuture<Answers>> play : docker.entrySet()) {
@@ -81,7 +77,7 @@ final class ScriptPlay {
     }
   }
 
-  /** What Docker answered to just this script, drawn from this seed, through this client. */
+  /** Reads Docker's recorded answers. The script, seed and versions must match. */
   private Answers recorded(Script script) throws IOException {
     Answers answers = Recording.read(file(script), of);
     assertThat(answers.answers().stream().map(Answers.Answer::title))
@@ -131,12 +127,10 @@ final class ScriptPlay {
     }
   }
 
-  /** What Docker answered to a script. */
   Answers docker(Script script) {
     return docker.get(script).join();
   }
 
-  /** What Waggle answered to a script. */
   Answers waggle(Script script) {
     return waggle.get(script).join();
   }

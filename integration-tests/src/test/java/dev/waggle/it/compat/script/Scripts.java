@@ -7,20 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The scripts beside this class's tests. */
+/** Loads the {@code .script} files of a directory. */
 final class Scripts {
-  /** Whose draws are recorded. */
+  /** The seed with which Docker's answers were recorded. */
   static final long RECORDED_SEED = 20161;
 
   private static final String SUFFIX = ".script";
 
   private Scripts() {}
 
-  /**
-   * All of them, or some, by name.
-   *
-   * @param only names with commas between; empty for all
-   */
+  /** Reads the scripts that the comma-separated {@code only} names, or all if it is empty. */
   static List<Script> read(Path directory, String only, long seed) {
     List<String> wanted = List.of(only.split(","));
     List<Script> scripts = new ArrayList<>();

@@ -55,7 +55,7 @@ final class Stage {
     return new Client(swarm.socket(host)).within(PATIENCE).shell(line.toString());
   }
 
-  /** From now on lines may say {@code $name}. */
+  /** Defines the shell variable {@code $name} for later lines. */
   void keep(String name, String value) {
     captured.put(name, value);
   }

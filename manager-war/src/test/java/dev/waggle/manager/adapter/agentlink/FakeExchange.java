@@ -84,7 +84,7 @@ final class FakeExchange {
     return out;
   }
 
-  /** How often the answer was declared to be whole. */
+  /** Returns how often {@code AsyncContext.complete} was called. */
   int completions() {
     return completions.get();
   }
@@ -93,7 +93,7 @@ final class FakeExchange {
     return completed;
   }
 
-  /** The server has waited long enough. */
+  /** Fires the async timeout. */
   void timesOut() throws IOException {
     AsyncListener told = listener;
     if (told == null) {

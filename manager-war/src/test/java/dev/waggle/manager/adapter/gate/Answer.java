@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** An HTTP answer as it stood on the wire. */
+/** A raw HTTP response. */
 public record Answer(int status, Map<String, String> headers, byte[] body) {
 
   public String text() {

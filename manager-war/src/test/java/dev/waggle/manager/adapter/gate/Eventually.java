@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.awaitility.Awaitility;
 
-/** Waits for what happens soon, with a budget that a busy machine does not use up. */
+/** Awaits a condition, with a timeout that is long enough for a busy machine. */
 public final class Eventually {
   private Eventually() {}
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLContext;
 
-/** What a manager knows of clients, as a test says. */
+/** A {@link Clients} whose TLS context and revocations the test sets. */
 public final class FakeClients implements Clients {
   public final Set<String> revoked = ConcurrentHashMap.newKeySet();
   public volatile Optional<SSLContext> tls = Optional.empty();

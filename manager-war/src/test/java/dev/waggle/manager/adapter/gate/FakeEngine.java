@@ -13,7 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** What stands for the container engine: a unix socket and a script for each connection. */
+/** A fake Docker Engine: a Unix socket, and a script that serves each request. */
 public final class FakeEngine implements AutoCloseable {
   public interface Script {
     /** Serves a request whose head was read; true if the connection can serve another. */
@@ -48,7 +48,7 @@ public final class FakeEngine implements AutoCloseable {
     script = newScript;
   }
 
-  /** Answers the gate's question for the version in another way. */
+  /** Replaces the response to the gate's version ping. */
   public void onPing(Script newPing) {
     ping = newPing;
   }
@@ -105,7 +105,7 @@ public final class FakeEngine implements AutoCloseable {
     return head.toString();
   }
 
-  /** Answers with the head that came, its body skipped. */
+  /** Echoes the request's head and the length of its body. */
   public static boolean describe(String head, Wire wire) throws IOException {
     int length = contentLength(head);
     wire.in.skipNBytes(length);

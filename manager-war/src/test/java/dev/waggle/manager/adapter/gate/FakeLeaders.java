@@ -54,7 +54,7 @@ public final class FakeLeaders implements LeaderView {
     set(true, false, Optional.of(other));
   }
 
-  /** As {@link #other}, but nobody is told: its address has only now become known. */
+  /** Like {@link #other}, without notifying listeners, as when an address is learned late. */
   public synchronized void silently(Leader other) {
     leads = false;
     leader = Optional.of(other);

@@ -15,9 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/**
- * What stands for the application server: it lets in whoever has the secret and tells all it saw.
- */
+/** A fake application server. It requires the gate's secret and echoes each request. */
 public final class FakeServer implements AutoCloseable {
   public interface Handler {
     void handle(HttpExchange exchange) throws IOException;
@@ -65,7 +63,7 @@ public final class FakeServer implements AutoCloseable {
     }
   }
 
-  /** Who answers, the request line, each header in a line, and the length of the body. */
+  /** Returns the server's name, the request line, the headers and the body's length. */
   private String describe(HttpExchange exchange, long body) {
     StringBuilder text = new StringBuilder("server " + name + "\n");
     text.append(exchange.getRequestMethod()).append(' ').append(exchange.getRequestURI());

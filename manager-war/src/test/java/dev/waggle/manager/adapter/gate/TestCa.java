@@ -26,7 +26,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A certificate authority as a swarm has one, for as long as a test runs. */
+/** An in-memory swarm CA for tests. */
 public final class TestCa {
   private static final char[] PASSWORD = "test".toCharArray();
 
@@ -53,7 +53,7 @@ public final class TestCa {
     }
   }
 
-  /** A manager's certificate of this CA in the hands of somebody who trusts another. */
+  /** Returns a context with a manager certificate of this CA that trusts only {@code other}. */
   public SSLContext managerTrusting(TestCa other, String id) {
     return context("CN=" + id + ",OU=swarm-manager,O=cluster1", other);
   }

@@ -29,7 +29,7 @@ import java.util.concurrent.CompletableFuture;
 public final class TestHandlers {
   private TestHandlers() {}
 
-  /** The status and body of an answer, or who gets which request. */
+  /** Routes a request. Describes the gate's own response, or the request that it forwards. */
   public static String told(Upstreams upstreams, String method, String target, String body) {
     HandlerTable table =
         Handlers.of(

@@ -36,7 +36,7 @@ import javax.net.ssl.SSLContext;
 
 /** A gate with a server and an engine behind it, in a directory of its own. */
 public final class TestNode implements AutoCloseable {
-  /** Short waits, so that a test of a limit is over soon; the rest is the real thing. */
+  /** Limits with short timeouts, so that timeout tests are fast. */
   public static final GateLimits SHORT =
       new GateLimits(
           2000,
@@ -51,7 +51,7 @@ public final class TestNode implements AutoCloseable {
           Duration.ofSeconds(1),
           Duration.ofSeconds(60));
 
-  /** Where nothing is to run out but the places of one address. */
+  /** Limits with long timeouts, for tests of the connection limit per address. */
   public static final GateLimits PATIENT =
       new GateLimits(
           2000,
@@ -66,7 +66,7 @@ public final class TestNode implements AutoCloseable {
           Duration.ofSeconds(1),
           Duration.ofSeconds(60));
 
-  /** What the clock of its events shows. */
+  /** The fixed time of the event journal's clock. */
   public static final Instant NOW = EntryLog.START.plusSeconds(3_600);
 
   public final EventJournal journal = new EventJournal(InstantSource.fixed(NOW));
@@ -175,7 +175,7 @@ public final class TestNode implements AutoCloseable {
     }
   }
 
-  /** That node is removed from the swarm. */
+  /** Simulates the removal of that node from the swarm. */
   public void remove(String nodeId) {
     unlisted.put(nodeId, Certificates.Listing.NO_NODE);
     removalListeners.forEach(Runnable::run);

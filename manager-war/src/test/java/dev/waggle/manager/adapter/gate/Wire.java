@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** A client's end of a connection, byte by byte. */
+/** One end of a raw connection, for tests that control every byte. */
 public final class Wire implements AutoCloseable {
   private interface Closing {
     void run() throws IOException;

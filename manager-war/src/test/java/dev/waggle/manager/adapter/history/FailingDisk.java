@@ -9,7 +9,7 @@ import org.h2.store.fs.FileBase;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
 
-/** A file system of H2 that can be full: then each write fails and nothing of it is there. */
+/** An H2 file system that can be set to full. Then every write fails without any effect. */
 public final class FailingDisk extends FilePathWrapper {
   static final String SCHEME = "failing:";
   static final AtomicBoolean FULL = new AtomicBoolean();

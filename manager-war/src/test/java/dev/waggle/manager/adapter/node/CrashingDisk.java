@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Dies before its n-th step, as kill -9 would; in the middle of it, where a step has one. */
+/** Simulates kill -9 after a number of disk operations. An interrupted write is half done. */
 final class CrashingDisk extends QuickDisk {
   static final class Crash extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -3,7 +3,7 @@ package dev.waggle.manager.adapter.node;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A process of its own: takes a data directory, says so, and holds it until its input ends. */
+/** A separate process that locks a data directory until its stdin closes. */
 final class HomeHolder {
   private HomeHolder() {}
 

@@ -15,7 +15,7 @@ import dev.waggle.protocol.RaftSeat;
 import java.util.List;
 import java.util.Optional;
 
-/** What the tests of data directories put into them. */
+/** Identities and credentials for tests of data directories. */
 final class Homes {
   static final String MACHINE = "b1946ac92492d2347c6235b4d2611184";
   static final NodeId NODE = new NodeId("lrwjjn9965cz43onfqu11c87g");

@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.node;
 
 import java.nio.channels.FileChannel;
 
-/** Without fsync, which only a power cut would show. {@link DiskTest} checks the real one. */
+/** A disk that skips fsync for speed. {@link DiskTest} checks the real one. */
 class QuickDisk extends Disk {
   @Override
   void force(FileChannel channel) {}

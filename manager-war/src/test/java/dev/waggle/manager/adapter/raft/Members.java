@@ -3,11 +3,11 @@ package dev.waggle.manager.adapter.raft;
 import java.util.List;
 import org.awaitility.Awaitility;
 
-/** What tests with real members share. */
+/** Helpers for tests with real Raft members. */
 final class Members {
   private Members() {}
 
-  /** A closed group leaves no thread behind; its last one may still be on its way out. */
+  /** Waits until the threads of all closed groups have ended. */
   static void awaitNoRaftThreads() {
     Awaitility.await().until(Members::raftThreads, List::isEmpty);
   }

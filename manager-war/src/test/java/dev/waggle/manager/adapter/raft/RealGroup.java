@@ -91,7 +91,7 @@ final class RealGroup implements AutoCloseable {
     return start(id);
   }
 
-  /** Joins as a learner: the current list without itself. */
+  /** Starts a learner, which is configured with the current voters but is not one of them. */
   Member learn(String id) {
     RaftConfig config = config(id, awaitLeader().group().status().voters());
     members.put(id, new Member(config));
@@ -115,7 +115,7 @@ final class RealGroup implements AutoCloseable {
     return start(id, members.get(id).config.voters());
   }
 
-  /** With the list of the identity file. */
+  /** Starts the member with these voters, as its identity file would list them. */
   Member start(String id, List<String> voters) {
     Member member = members.get(id);
     member.machine = new RecordingMachine();
@@ -137,13 +137,13 @@ final class RealGroup implements AutoCloseable {
     member.group = Optional.empty();
   }
 
-  /** As a power cut does: the others hear nothing more, not even a farewell. */
+  /** Stops the member without a leave message, like a power cut. */
   void kill(Member member) throws Exception {
     Util.shutdown(member.group().channel().orElseThrow());
     stop(member);
   }
 
-  /** Nothing comes in or goes out; the member itself lives. */
+  /** Drops all of the member's traffic. The member keeps running. */
   void cutOff(Member member) throws Exception {
     JChannel channel = member.group().channel().orElseThrow();
     channel
@@ -172,12 +172,12 @@ final class RealGroup implements AutoCloseable {
     return member.group().status().term();
   }
 
-  /** Each try is another text, so that no outcome is guessed. */
+  /** Writes until acknowledged. Each retry uses a new text, as a failed try may have committed. */
   String write() throws Exception {
     return writePadded(0);
   }
 
-  /** As {@link #write()}, with so many bytes at least. */
+  /** Like {@link #write()}, padded to at least {@code size} bytes. */
   String writePadded(int size) throws Exception {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
@@ -204,7 +204,7 @@ final class RealGroup implements AutoCloseable {
     }
   }
 
-  /** All members that run have applied the same, and all that was acknowledged, once, in order. */
+  /** Waits until all running members agree, and have each acknowledged write once, in order. */
   void awaitAgreement() {
     Awaitility.await()
         .atMost(PATIENCE)

@@ -5,9 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * A stranger who says a byte now and then, as the beginning of a long TLS record, again and again.
- */
+/** A slow client that sends a long TLS record byte by byte, and reconnects when cut off. */
 final class Trickle implements AutoCloseable {
   private static final byte[] RECORD = {22, 3, 1, 64, 0};
 
@@ -42,7 +40,7 @@ final class Trickle implements AutoCloseable {
     return said.get() > 0;
   }
 
-  /** How often the other side had enough of it. */
+  /** Returns how often the server has closed or refused the connection. */
   int timesCutOff() {
     return cutOff.get();
   }

@@ -53,8 +53,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * One request to a real leader of three nodes, and then a service's life in virtual time: crashes,
- * an update, an update that fails, a rollback that fails, and a node that is lost.
+ * Shows the effect of a spec field. Sends one request to a real leader of three nodes, then takes a
+ * service in virtual time through crashes, an update, an update that fails, a rollback that fails,
+ * and a node that is lost.
  */
 final class FieldTrial {
   private static final String WEB = "web";
@@ -76,7 +77,7 @@ final class FieldTrial {
   private final List<String> warnings = new ArrayList<>();
   private final List<Object> decisions = new ArrayList<>();
 
-  /** Throws the refusal of the request, if there is one. */
+  /** Submits the request, and throws if it is refused. */
   FieldTrial(Class<?> root, String json) {
     swarm.join("n1", Role.MANAGER, Optional.of(NetworkFixtures.report("n1")));
     swarm.with("n2", "n3");
@@ -110,7 +111,7 @@ final class FieldTrial {
     return swarm.state().objects().map(EngineJson.api()::toJson).toList();
   }
 
-  /** What the leader has made of it, second by second. No part of a spec is copied into it. */
+  /** Runs the scenario and returns the leader's decisions, without any copy of the spec. */
   List<Object> decisions() {
     if (swarm.state().serviceNamed(WEB).isEmpty()) {
       createService(SpecFields.request(ServiceSpec.class, "TaskTemplate", SPREAD));

@@ -36,7 +36,7 @@ final class FakeCfssl implements AutoCloseable {
     void apply(Planned draft) throws Exception;
   }
 
-  /** What it is about to answer. */
+  /** The certificate that the CA is about to issue. A test may alter it. */
   static final class Planned {
     CertificateAuthority issuer;
     PublicKey key;

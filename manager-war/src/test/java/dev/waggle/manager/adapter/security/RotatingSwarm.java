@@ -88,7 +88,7 @@ final class RotatingSwarm {
         });
   }
 
-  /** What a node gets that asks now. */
+  /** Returns the credentials that the current CA would issue to the node. */
   NodeCredentials issue(NodeId id) throws GeneralSecurityException {
     Cluster.Bookkeeping kept = cluster().bookkeeping();
     NodeKey key = NodeKey.generate();

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class ConsoleManager implements AutoCloseable {
   static final Asker ROOT = new Asker("uid 0 @ " + Clusters.id("leader"), Optional.empty());
 
-  /** The two halves of a session, as header lines. */
+  /** A session's cookie and key, as header lines. */
   record Browser(String id, String cookie, String key) {
     String[] with(String... more) {
       return Stream.concat(Stream.of(cookie, key), Stream.of(more)).toArray(String[]::new);
@@ -47,7 +47,7 @@ final class ConsoleManager implements AutoCloseable {
   volatile boolean isManager = true;
   volatile long clusterMillis;
 
-  /** Such a leader stores no makers, and ends only the session that is named. */
+  /** Acts as the released version: stores no session creators, ends only the named session. */
   volatile boolean leaderIsReleased;
 
   ConsoleManager(ClusterState state, ConsoleOptions options, Path directory, GateLimits limits)

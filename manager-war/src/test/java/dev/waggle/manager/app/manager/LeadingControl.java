@@ -156,13 +156,13 @@ final class LeadingControl implements ProposalLog, ControlLoop.Peers, AutoClosea
     }
   }
 
-  /** What an agent was sent. */
+  /** Records the messages sent to an agent. */
   static final class Told implements AgentDispatch.Stream {
     final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final BlockingQueue<ManagerMessage> messages = new LinkedBlockingQueue<>();
     private volatile boolean full;
 
-    /** Takes nothing more from now on. */
+    /** Refuses all further messages. */
     void full() {
       full = true;
     }

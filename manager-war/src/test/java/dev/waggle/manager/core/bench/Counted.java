@@ -7,10 +7,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/**
- * What was done in an iteration and the processor time that it took, which unlike the clock is the
- * same on a machine that others use, too.
- */
+/** Counts operations per CPU second, which unlike wall time is stable on a busy machine. */
 @State(Scope.Thread)
 @AuxCounters(AuxCounters.Type.EVENTS)
 public class Counted {
@@ -18,7 +15,7 @@ public class Counted {
   private long began;
   private long took;
 
-  /** Shown by JMH: how many in a second of one processor. */
+  /** Returns the operations per CPU second. JMH prints it. */
   public long perSecond() {
     return took == 0 ? 0 : done * 1_000_000 / took;
   }

@@ -31,8 +31,9 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * What a change costs each decider with 10,000 tasks that run and 10,000 that no node can take, in
- * services of 100: one that concerns no task, as a new config, and the end of one task.
+ * Measures the cost of a change for each decider, with 10,000 tasks that run and 10,000 that no
+ * node can take, in services of 100. The change either concerns no task, like a new config, or ends
+ * one task.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -73,7 +74,7 @@ public class DecidersBenchmark {
   private ClusterState state = ClusterState.empty();
   private Task ended = Clusters.task("none", 1).build();
 
-  /** All that there is has been decided; from now on only changes are checked. */
+  /** Runs the first full pass, so that the benchmarks measure only incremental work. */
   @Setup
   public void build() {
     measured =

@@ -32,7 +32,7 @@ final class LargeClusters {
     return with(nodes, tasks, serviceSize, t -> t.on(nodeName(next[0]++ % nodes)));
   }
 
-  /** So many tasks that run, and as many that wait because they reserve more than any node has. */
+  /** Returns {@code tasks} running tasks, and as many pending ones that fit on no node. */
   static ClusterState full(int nodes, int tasks, int serviceSize) {
     int[] next = {0};
     List<Part> parts = parts(nodes, tasks, serviceSize, t -> t.on(nodeName(next[0]++ % nodes)));
@@ -74,7 +74,7 @@ final class LargeClusters {
     return name("n", number);
   }
 
-  /** Ids are drawn by chance: two of them hardly ever begin alike. */
+  /** Returns a name with a random prefix, because real ids rarely share a prefix. */
   private static String name(String kind, int number) {
     long drawn = new SplittableRandom(number).nextLong() & Long.MAX_VALUE;
     return Long.toString(drawn, Character.MAX_RADIX) + kind;

@@ -3,7 +3,7 @@ package dev.waggle.manager.core.bench;
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** What this process has used of the processor, collecting garbage included. */
+/** The CPU time of this process, including garbage collection. */
 final class ProcessorTime {
   private static final OperatingSystemMXBean SYSTEM =
       (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();

@@ -77,7 +77,7 @@ public class ReducerBenchmark {
                     context));
   }
 
-  /** Entries that each change as many tasks, chosen by chance. */
+  /** Builds entries that each change {@link #CHANGES} random tasks. */
   private static List<Transaction> entries(ClusterState state, UnaryOperator<Task> change) {
     SplittableRandom random = new SplittableRandom(1);
     List<Task> all = new ArrayList<>(state.tasks().values());

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Objects of which the engine's tests need no more than that they exist. */
+/** Minimal nodes for tests of the control plane. */
 final class Fixtures {
   private static final Instant WALL = Instant.parse("2026-11-24T07:00:00Z");
 

@@ -108,7 +108,7 @@ final class PlaneHarness {
     leader.proposalDone(proposal.number(), new Outcome.Committed(index));
   }
 
-  /** Applies the proposal's entry without a word on its outcome. */
+  /** Applies the proposal's entry without reporting its outcome. */
   void apply(Proposal proposal) {
     Applied applied = StateReducer.apply(plane.state(), ++index, term, proposal.transaction());
     leader.applied(applied);
@@ -197,7 +197,7 @@ final class PlaneHarness {
     }
   }
 
-  /** What was answered, once. */
+  /** Collects a command's verdict, and checks that there is exactly one. */
   static final class Answer<R> {
     private final List<Verdict<R>> given = new ArrayList<>();
 

@@ -23,9 +23,7 @@ final class Stacks {
     return ComposeLoader.load(Optional.of("demo"), dialect, source, Sources.of(source));
   }
 
-  /**
-   * @param files a path, its content, and so on
-   */
+  /** Builds a source. {@code files} alternates paths and contents. */
   static StackSource source(String yaml, String... files) {
     Map<String, Payload> all = new HashMap<>(Map.of("compose.yaml", bytes(yaml)));
     for (int i = 0; i < files.length; i += 2) {
@@ -40,7 +38,7 @@ final class Stacks {
         Map.of("TOKEN", "hunter2", "MODE", "440"));
   }
 
-  /** The entry is on line 5: of the service {@code web}, or after a slash of the root. */
+  /** Returns a file with the entry on line 5: under {@code web}, or top-level after a slash. */
   static String with(String entry) {
     return "services:\n  db: {image: db}\n  web:\n    image: web\n"
         + ("    " + entry).replace("    /", "").replace(" + /", "\n").replace(" + ", "\n    ");

@@ -17,22 +17,18 @@ final class AnsweringEngine implements DockerHttpClient {
   private String refused = "nothing at all";
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
-  /**
-   * From now on.
-   *
-   * @param request such as {@code GET /info}, without a query
-   */
+  /** Sets the response to a request such as {@code GET /info}, given without its query. */
   AnsweringEngine answers(String request, int status, String json) {
     answers.put(request, new Answer(status, json));
     return this;
   }
 
-  /** Names this API version as its highest. */
+  /** Sets the highest API version that the engine reports. */
   void speaks(String api) {
     answers.put("GET /_ping", new Answer(200, "OK", Map.of("Api-Version", List.of(api))));
   }
 
-  /** Answers 400 to whatever names this. */
+  /** Answers 400 to every request whose body contains this text. */
   void refuses(String text) {
     refused = text;
   }
@@ -58,7 +54,7 @@ final class AnsweringEngine implements DockerHttpClient {
     // Nothing is open.
   }
 
-  /** An answer that is there at once. */
+  /** A canned response. */
   static final class Answer implements Response {
     private final int status;
     private final String json;

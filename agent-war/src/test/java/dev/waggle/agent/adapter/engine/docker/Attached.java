@@ -19,7 +19,7 @@ import java.util.Optional;
 public final class Attached {
   private Attached() {}
 
-  /** With the alias {@code www} and the address that ends in {@code host}. */
+  /** Returns an attachment with the alias {@code www} and an address ending in {@code host}. */
   static NetworkAttachment to(NetworkRow row, int host) {
     String spec =
         "{'Name':'%s','Ingress':%s,'Internal':%s}"

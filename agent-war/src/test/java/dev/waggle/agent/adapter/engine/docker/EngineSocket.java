@@ -13,7 +13,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Requests to an engine word for word, and its answers without a library between. */
+/** Sends raw HTTP requests to an engine's socket, without a client library. */
 record EngineSocket(Path path) {
   private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -29,7 +29,7 @@ final class LocalDockerd {
   private final Path directory;
   private final List<String> options;
 
-  /** What starts the engine's command line. */
+  /** The prefix of the engine's command line. */
   private final List<String> wrapper;
 
   private Process process;
@@ -40,7 +40,7 @@ final class LocalDockerd {
     this.options = options;
   }
 
-  /** Why there can be none here; empty if there can. */
+  /** Returns why no engine can start on this machine, or empty if one can. */
   static Optional<String> missing() {
     if (!"root".equals(System.getProperty("user.name"))) {
       return Optional.of("not root");
@@ -51,13 +51,13 @@ final class LocalDockerd {
         .map(tool -> tool + " is not installed");
   }
 
-  /** Starts one below {@code /tmp}: the path of a socket must be short. */
+  /** Starts an engine below {@code /tmp}: the path of a socket must be short. */
   static LocalDockerd start(String... options) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("waggle-dockerd");
     return started(new LocalDockerd(directory, List.of(), List.of(options)));
   }
 
-  /** One with {@code userns-remap}. Only it sees the ranges of ids: the machine's files stay. */
+  /** Starts an engine with {@code userns-remap} and private subuid and subgid files. */
   static LocalDockerd startRemapped() throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("waggle-dockerd");
     Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
@@ -70,7 +70,7 @@ final class LocalDockerd {
     return started(new LocalDockerd(directory, wrapper, List.of("--userns-remap", "daemon")));
   }
 
-  /** One that has other files in this subdirectory than the test sees there. */
+  /** Starts an engine that sees a private tmpfs in this subdirectory, not the test's files. */
   static LocalDockerd startWithOwn(String name) throws IOException, InterruptedException {
     Path directory = Files.createTempDirectory("waggle-dockerd");
     String own = Files.createDirectory(directory.resolve(name)).toString();
@@ -102,7 +102,7 @@ final class LocalDockerd {
     return directory;
   }
 
-  /** What runs a program in the network of the engine. */
+  /** Returns the command prefix that runs a program in the engine's network namespace. */
   List<String> intoItsNetwork() {
     return List.of("nsenter", "--net", "--target", Long.toString(process.pid()));
   }
@@ -117,13 +117,13 @@ final class LocalDockerd {
         config, new ZerodepDockerHttpClient.Builder().dockerHost(config.getDockerHost()).build());
   }
 
-  /** Ends the engine, and with it all that it runs, and starts it again on the same data. */
+  /** Stops the engine and its containers, and starts it again on the same data. */
   void restart() throws IOException, InterruptedException {
     stop();
     launch();
   }
 
-  /** Ends it and takes away all that it made. */
+  /** Stops the engine and removes its mounts and files. */
   void close() throws IOException, InterruptedException {
     stop();
     run("sh", "-c", "grep -o \" $0/[^ ]*\" /proc/mounts | sort -r | xargs -r umount -l", directory);

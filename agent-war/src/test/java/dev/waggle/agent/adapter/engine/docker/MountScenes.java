@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the agent itself mounts in containers: secrets, configs, its socket. On a real engine. */
+/** Tests on a real engine the agent's own mounts: secrets, configs and the API socket. */
 abstract class MountScenes extends EngineContractTest {
   static final MemoryFiles FILES = MemoryFiles.ofHost();
 
@@ -105,7 +105,7 @@ abstract class MountScenes extends EngineContractTest {
     }
   }
 
-  /** As Debian and Ubuntu mount /run. */
+  /** Mounts a tmpfs with {@code noexec}, as Debian and Ubuntu mount /run. */
   private static MemoryFiles noexec(Path memory) {
     Programs.run("mount --make-shared -t tmpfs -o noexec tmpfs " + memory).orThrow();
     return new MemoryFiles(List.of(memory), true);
@@ -115,7 +115,7 @@ abstract class MountScenes extends EngineContractTest {
     Programs.run("umount --lazy " + memory);
   }
 
-  /** The engine is real, and only said to have SELinux: it takes the binds, and labels nothing. */
+  /** The engine is real, but its SELinux flag is faked: it accepts the binds, unlabelled. */
   @Test
   void with_selinux_secrets_and_configs_are_binds_that_the_engine_labels() throws IOException {
     EngineClients real = EngineClients.of(dockerd().address(), dockerd().directory());
@@ -132,7 +132,7 @@ abstract class MountScenes extends EngineContractTest {
 
           @Override
           public void close() {
-            // It stands for all connections of the engine, so it outlives each.
+            // All connections to the engine share this client, so it must stay open.
           }
         };
     try (http;
@@ -237,7 +237,7 @@ abstract class MountScenes extends EngineContractTest {
     }
   }
 
-  /** As each start of a node does. Gives the inode. */
+  /** Replaces the socket, as each start of a node does, and returns the new inode. */
   private static String renew(SharedSocket socket) throws IOException {
     Path bound = socket.directory().resolve("new");
     try (ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {

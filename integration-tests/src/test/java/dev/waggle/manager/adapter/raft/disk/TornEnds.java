@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
-/** What a power cut leaves at the end of a member's log, behind all that was forced. */
+/** Simulates a torn write after the last fsynced record of a Raft log. */
 public final class TornEnds {
   private static final int MOST_ZEROS = 9_000;
   private static final int MOST_PAYLOAD = 6_000;
@@ -18,11 +18,11 @@ public final class TornEnds {
   private TornEnds() {}
 
   /**
-   * Adds nothing, zeros, or the beginning of the record that would have come next, as chance has
-   * it. A log that is torn already stays as it is.
+   * Adds nothing, zeros, or the beginning of the record that would have come next, at random. A log
+   * that is torn already stays as it is.
    *
    * @param data a node's data directory; the node does not run
-   * @return which of them
+   * @return a description of the result
    */
   public static String tear(Path data, Random random) throws IOException {
     Path entries = data.resolve("raft/entries");

@@ -8,20 +8,20 @@ import dev.waggle.manager.adapter.gate.Wire;
 import dev.waggle.protocol.exec.ExecFrame;
 import java.io.IOException;
 
-/** A played agent's end of a call about a container. */
+/** A fake agent's end of the reverse connection that carries a container request. */
 record CalledAgent(Wire wire) implements AutoCloseable {
   ExecFrame.Open opened() throws IOException {
     assertThat(wire.in.read()).isEqualTo(ExecFrame.PURPOSE);
     return EngineJson.log().fromJson(next(ExecFrame.OPEN), ExecFrame.Open.class);
   }
 
-  /** Says that its engine speaks 1.30 to 1.40. */
+  /** Reports engine API versions 1.30 to 1.40, and returns the request's head. */
   ExecFrame.Head ready() throws IOException {
     say(ExecFrame.READY, new ExecFrame.Ready("1.30", "1.40"));
     return EngineJson.log().fromJson(next(ExecFrame.HEAD), ExecFrame.Head.class);
   }
 
-  /** Takes a request without a body, and sends this for the engine. */
+  /** Reads a request without a body, and sends this text as the engine's response. */
   void answer(String text) throws IOException {
     opened();
     ready();
@@ -52,7 +52,7 @@ record CalledAgent(Wire wire) implements AutoCloseable {
     wire.out.write(ExecFrame.END.alone());
   }
 
-  /** The gate sends a frame every second: it has some, but fewer than a node may be silent. */
+  /** Asserts that the gate closes within 30 keep-alive frames, before its own idle timeout. */
   void assertHungUp() throws IOException {
     int most = 30 * ExecFrame.HEADER_BYTES;
     assertThat(wire.in.readNBytes(most)).hasSizeLessThan(most);

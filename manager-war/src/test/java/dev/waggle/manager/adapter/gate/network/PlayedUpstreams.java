@@ -47,7 +47,7 @@ public final class PlayedUpstreams implements Upstreams {
         Map.of("Name", name, "Id", id, "Created", "2026-01-01T10:00:00+01:00", "Driver", "bridge"));
   }
 
-  /** For the swarm's network NAME with the id swNAME; on the engine it is NAME-x. */
+  /** Returns the engine network NAME-x that implements the swarm network NAME, id swNAME. */
   static Map<String, Object> standIn(String name, String... otherLabels) {
     Map<String, String> labels =
         new HashMap<>(

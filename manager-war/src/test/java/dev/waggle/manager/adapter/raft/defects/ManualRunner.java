@@ -2,7 +2,7 @@ package dev.waggle.manager.adapter.raft.defects;
 
 import org.jgroups.util.Runner;
 
-/** A loop of the library without its thread. The test takes each turn. */
+/** A JGroups {@link Runner} without a thread. The test runs each iteration. */
 final class ManualRunner extends Runner {
   ManualRunner(Runnable turn) {
     super("manual", turn, null);

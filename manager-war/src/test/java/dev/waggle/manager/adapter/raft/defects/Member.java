@@ -122,7 +122,7 @@ final class Member {
     collectVotes(() -> {});
   }
 
-  /** The same, and {@code meanwhile} happens before the round's timeout ends. */
+  /** Runs one voting round, and {@code meanwhile} before the round's timeout ends. */
   void collectVotes(Runnable meanwhile) {
     election.meanwhile = meanwhile;
     election.loop.turn();

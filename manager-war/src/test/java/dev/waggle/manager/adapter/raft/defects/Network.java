@@ -15,9 +15,9 @@ import org.jgroups.Message;
 import org.jgroups.View;
 
 /**
- * What JGroups gives the library: views, and lines that keep order and never duplicate. A message
- * may be late, but only a partition or a crash loses it. A multicast reaches those who have
- * installed the sender's view.
+ * Simulates JGroups below JGroups RAFT: views, and connections that keep order and never duplicate.
+ * A message may be late, but only a partition or a crash loses it. A multicast reaches the members
+ * that have installed the sender's view.
  *
  * <p>Members are named by letters, so {@code "BC"} is B and C. The first of a view coordinates.
  */
@@ -43,7 +43,7 @@ final class Network {
     return members.values().stream().filter(Member::isUp).toList();
   }
 
-  /** Cuts the lines between the sides, heals all others, and gives each side its view. */
+  /** Cuts the connections between the sides, heals all others, and gives each side its view. */
   void partition(String... sides) {
     cut.clear();
     held.clear();
@@ -60,7 +60,7 @@ final class Network {
     run();
   }
 
-  /** Ends a partition with one view. Lines that are held stay so. */
+  /** Ends a partition with one view. Held connections stay held. */
   void reconnect(String view) {
     cut.clear();
     install(view, view);

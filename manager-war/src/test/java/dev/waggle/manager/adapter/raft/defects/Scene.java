@@ -9,9 +9,9 @@ import org.jgroups.logging.LogFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The stage of all tests here: up to five members in one thread, without sockets. */
+/** The base class of all tests here: up to five members in one thread, without sockets. */
 abstract class Scene {
-  /** More than any scene needs to elect a leader and to bring all followers up to date. */
+  /** More than any test needs to elect a leader and to bring all followers up to date. */
   private static final int ROUNDS = 12;
 
   static {
@@ -58,7 +58,7 @@ abstract class Scene {
     member.start(directory, configured);
   }
 
-  /** Gives the library time for all that it would do by itself: to elect and to resend. */
+  /** Runs enough rounds for the library to finish elections and resends. */
   final void settle() {
     for (int round = 0; round < ROUNDS; round++) {
       net.running().stream().filter(Member::collectsVotes).forEach(Member::collectVotes);
@@ -66,7 +66,7 @@ abstract class Scene {
     }
   }
 
-  /** What a leader has applied once it has committed one more entry, "last". */
+  /** Commits one more entry, "last", and returns all that the leader has applied. */
   final List<String> historyOf(Member leader) {
     CompletableFuture<byte[]> last = leader.write("last");
     settle();

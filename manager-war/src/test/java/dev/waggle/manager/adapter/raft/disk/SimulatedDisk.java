@@ -9,11 +9,11 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * A disk in memory and the cache in front of it: it can be full, and what was never forced outlives
- * the process, but not the power.
+ * An in-memory disk with a page cache. It can be full. Data that was not fsynced survives a process
+ * crash, but not a power cut.
  */
 public final class SimulatedDisk implements LogFiles {
-  /** With a key that opens every log of these tests. */
+  /** The cipher of every log in these tests. */
   public static final LogCipher CIPHER = LogCipher.of(Map.of(1, new byte[32]));
 
   private final TreeMap<String, byte[]> files = new TreeMap<>();
@@ -39,21 +39,21 @@ public final class SimulatedDisk implements LogFiles {
   }
 
   /**
-   * From now on bytes are written, but the disk does not take them.
+   * Makes every further fsync fail.
    *
-   * @param appendsLinger whether they are found after a restart all the same
+   * @param appendsLinger whether the appended bytes survive a restart anyway
    */
   public void forceFails(boolean appendsLinger) {
     forceFails = true;
     this.appendsLinger = appendsLinger;
   }
 
-  /** That file is never forced, whatever is asked: its last content is lost with the power. */
+  /** Ignores fsync for this file, so that a power cut loses its latest content. */
   public void forgets(String name) {
     forgotten = name;
   }
 
-  /** What was only noted is on the disk now. */
+  /** Flushes the file's cached content to the disk. */
   public void settle(String name) {
     if (unforced.containsKey(name)) {
       files.put(name, unforced.remove(name));
@@ -67,22 +67,22 @@ public final class SimulatedDisk implements LogFiles {
     return copy;
   }
 
-  /** The power goes after so many more writes; {@link #powerBack} ends that. */
+  /** Cuts the power after this many writes, until {@link #powerBack}. */
   public void powerGoesAfter(int writes) {
     writesLeft = writes;
     killed = false;
   }
 
   /**
-   * After so many more writes the process ends in the middle of one: the cache has it, the disk has
-   * not. {@link #powerBack} starts the process again.
+   * Kills the process during the last of this many writes, which reaches the cache but not the
+   * disk. {@link #powerBack} starts the process again.
    */
   public void killsAfter(int writes) {
     writesLeft = writes;
     killed = true;
   }
 
-  /** From now on a start believes that the disk has what the cache gives it. */
+  /** Skips the fsync at startup, so that the log mistakes cached data for durable data. */
   public void forcesNothingAtStart() {
     forcesAtStart = false;
   }
@@ -164,7 +164,7 @@ public final class SimulatedDisk implements LogFiles {
     return Optional.ofNullable(unforced.getOrDefault(name, files.get(name))).map(byte[]::clone);
   }
 
-  /** What is on the disk of the bytes of an append during which the power goes. */
+  /** Sets which bytes of an append reach the disk if the power fails during it. */
   public void tears(UnaryOperator<byte[]> left) {
     tear = left;
   }

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-/** What a power cut leaves of an append that was not forced yet. */
+/** Torn writes: the ways in which a power cut can damage an append before its fsync. */
 public final class Tears {
   private Tears() {}
 
-  /** The file ends where the disk had come to. */
+  /** Keeps only the first bytes. */
   public static UnaryOperator<byte[]> shortAt(int bytes) {
     return written -> Arrays.copyOf(written, Math.min(bytes, written.length - 1));
   }
 
-  /** The file system had written the new length, and more, before the rest of the data. */
+  /** Keeps the first bytes, then zeros: the file's length was written before its data. */
   public static UnaryOperator<byte[]> zerosFrom(int bytes, int more) {
     return written -> Arrays.copyOf(shortAt(bytes).apply(written), written.length + more);
   }
 
-  /** The end came to the disk, the beginning did not. */
+  /** Zeroes the first bytes: only the end reached the disk. */
   public static UnaryOperator<byte[]> zerosUpTo(int bytes) {
     return written -> {
       byte[] left = written.clone();

@@ -140,7 +140,7 @@ final class World {
     return ((SessionStarted) opened).sessionId();
   }
 
-  /** A node that is ready, and whose kernel is known to answer. */
+  /** Opens a session for the node and answers its probe, so that it is ready. */
   SessionId ready(String name) {
     SessionId session = open(node(name));
     step();
@@ -162,7 +162,7 @@ final class World {
     dispatcher.probeResult(new ProbeResult(node(name), node(judge), false, now));
   }
 
-  /** Every probe of the last step is answered, or not, as {@code judges} find. */
+  /** Advances time. The managers {@code judges} report each probe as answered or not. */
   void passWithProbes(long millis, boolean answered, String... judges) {
     long end = now + millis;
     while (now < end) {
@@ -189,7 +189,7 @@ final class World {
     put(ContainerSpec.EMPTY, tasks);
   }
 
-  /** Tasks that run such a container. */
+  /** Stores tasks with this container spec. */
   void put(ContainerSpec container, Task... tasks) {
     put(container, Optional.empty(), tasks);
   }

@@ -10,14 +10,14 @@ import java.util.Set;
 public final class WholeTables {
   private WholeTables() {}
 
-  /** While all machines answer. */
+  /** Builds the node's table, assuming that all machines are reachable. */
   public static NetworkTable of(ClusterState state, NodeId node) {
     SwarmTable table = new SwarmTable(state);
     table.build(state, Set.of(), Integer.MAX_VALUE);
     return table.whole(table.networksOf(node), Set.of());
   }
 
-  /** Without what only a session knows. */
+  /** Replaces DRAINED, which is not part of the state, with LEAVING. */
   public static NetworkTable undrained(NetworkTable told) {
     return told.withMembers(
         told.members().stream()

@@ -9,7 +9,7 @@ import dev.waggle.protocol.data.DataReport;
 import java.util.List;
 import java.util.Optional;
 
-/** A project in a directory, on nodes that can tell what data they have. */
+/** Base for tests that deploy a Compose project on nodes that may already hold its data. */
 abstract class MovedProject {
   static final String DB = "db: {image: 'db:1', volumes: ['data:/db']}";
   final Shop shop = new Shop();
@@ -39,7 +39,7 @@ abstract class MovedProject {
     world.pass(3);
   }
 
-  /** The scheduler would choose any other node. */
+  /** Loads the node with tasks, so that the scheduler prefers any other. */
   void crowd(String node) {
     shop.submit(
         shop.command(

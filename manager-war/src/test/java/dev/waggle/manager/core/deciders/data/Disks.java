@@ -35,7 +35,7 @@ public final class Disks implements NodeDisks {
   public boolean oneEngine;
   private final Map<String, Map<String, Content>> contents = new HashMap<>();
 
-  /** Volumes by name, and paths. */
+  /** Returns the node's contents by volume name or host path. */
   public Map<String, Content> of(String node) {
     return contents.computeIfAbsent(oneEngine ? "" : node, any -> new TreeMap<>());
   }
@@ -84,7 +84,7 @@ public final class Disks implements NodeDisks {
         remote.getOrDefault(node, List.of()));
   }
 
-  /** The nodes report this version, so that they are asked. */
+  /** Marks all nodes as running this version, so that the leader queries their data. */
   public static void upgrade(PolicyWorld world) {
     world.change(
         draft ->
@@ -99,7 +99,7 @@ public final class Disks implements NodeDisks {
                                     .withReadsFormat(OptionalLong.of(Cluster.FORMAT))))));
   }
 
-  /** Lets ten seconds pass, in which the leader asks what it wants to know. */
+  /** Advances ten seconds, in which the leader runs its data searches. */
   public void settle(PolicyWorld world) {
     for (int i = 0; i < 5; i++) {
       for (Optional<DataSearch> search :
@@ -112,7 +112,7 @@ public final class Disks implements NodeDisks {
     }
   }
 
-  /** The service's running tasks report a volume of their image. */
+  /** Makes the service's running tasks report an anonymous volume of their image. */
   public static void report(PolicyWorld world, String service, Function<Task, String> volume) {
     world.change(
         draft ->

@@ -145,7 +145,7 @@ public final class PolicyWorld {
     return entries;
   }
 
-  /** A leader that remembers nothing, with a wall clock that is so far ahead of the first. */
+  /** Starts a leader without soft state, whose wall clock is ahead by this offset. */
   public void newLeader(Duration ahead) {
     skew = ahead;
     usage = new UsageBook();
@@ -153,7 +153,7 @@ public final class PolicyWorld {
     change(Draft::markEverything);
   }
 
-  /** From now on it runs the deciders of each round. */
+  /** Sets a wrapper around the deciders of each round. */
   void aroundDeciders(Consumer<Runnable> runner) {
     around = runner;
   }
@@ -162,12 +162,12 @@ public final class PolicyWorld {
     skew = ahead;
   }
 
-  /** These tasks never come to run. */
+  /** Keeps the matching tasks from ever starting. */
   public void hang(Predicate<Task> tasks) {
     hangs = tasks;
   }
 
-  /** A round with this change, and those that follow at once. A new leader would add nothing. */
+  /** Applies the change and settles. Asserts that a new leader's full check would agree. */
   public void change(Consumer<Draft> incoming) {
     round(incoming);
     for (int rounds = 0; !unseen.isEmpty(); rounds++) {
@@ -228,7 +228,7 @@ public final class PolicyWorld {
     }
   }
 
-  /** From now on nodes report this of their running tasks. */
+  /** Sets the usage that nodes report for each running task. */
   public void use(Function<Task, Use> use) {
     load = Optional.of(use);
   }
@@ -293,7 +293,7 @@ public final class PolicyWorld {
     change(draft -> command.by("anna").decide(draft, now()).orThrow());
   }
 
-  /** Creates or updates. */
+  /** Returns the command that creates or updates the service. */
   public Command<?> write(ServiceSpec spec) {
     return state
         .serviceNamed(spec.nameOrEmpty())
@@ -354,7 +354,7 @@ public final class PolicyWorld {
     return state.serviceNamed(name).orElseThrow();
   }
 
-  /** {@code state: message}, or empty text. */
+  /** Returns the update status as {@code state: message}; empty if there is none. */
   public String status(String name) {
     return stored(name)
         .updateStatus()
@@ -379,7 +379,7 @@ public final class PolicyWorld {
         .toList();
   }
 
-  /** What its tasks without a node say. */
+  /** Returns the errors of the service's pending tasks. */
   public List<String> waits(String name) {
     return tasks(name).stream()
         .filter(task -> task.state() == TaskState.PENDING)
@@ -398,7 +398,7 @@ public final class PolicyWorld {
     return PolicyWarnings.of(state, now().wallClock());
   }
 
-  /** The summaries and facts of its policies. */
+  /** The summaries and facts of the service's policies. */
   public List<String> explain(String name) {
     return PolicyReport.of(state, stored(name), this::answers).stream()
         .flatMap(

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Specs with labels, named without {@code dev.waggle.}. */
+/** Builds service specs. Label names are given without the prefix {@code dev.waggle.}. */
 final class Specs {
   private Specs() {}
 

@@ -12,7 +12,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** A scheduler that at each turn decides what one decides that checks all tasks that wait. */
+/** Wraps the scheduler, and asserts that each incremental pass equals a full pass. */
 public final class CheckedScheduler implements Decider {
   private final Predicate<NodeId> hasSession;
   private final FailureMemory failures = new FailureMemory();

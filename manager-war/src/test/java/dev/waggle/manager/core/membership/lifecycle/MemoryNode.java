@@ -111,7 +111,7 @@ public final class MemoryNode implements NodeFacts {
     }
   }
 
-  /** The answer when there is no news. Nobody grants a certificate or a raft id. */
+  /** Returns the default answer: nothing has changed, and no certificate or id is granted. */
   public Object answer(NodeQuery<?> query) {
     if (query instanceof HeldCertificate) {
       return Members.validity(credentials);

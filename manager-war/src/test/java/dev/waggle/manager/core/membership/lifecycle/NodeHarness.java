@@ -38,7 +38,7 @@ final class NodeHarness {
   private int changes;
   private Predicate<Object> fails = job -> false;
 
-  /** Whoever has sent a request. Each check demands exactly one reply. */
+  /** The sender of a request. Success and failure both require exactly one reply. */
   record Client(List<Optional<RuntimeException>> replies) {
     void assertWaits() {
       assertThat(replies).isEmpty();
@@ -54,7 +54,7 @@ final class NodeHarness {
     }
   }
 
-  /** In no swarm. */
+  /** Creates a node that is in no swarm. */
   NodeHarness() {
     this(new MemoryNode(Optional.empty()));
   }
@@ -72,7 +72,7 @@ final class NodeHarness {
     scripts.put(kind, query -> answer.apply(kind.cast(query)));
   }
 
-  /** Those jobs change nothing, and fail with the message "broken". */
+  /** Makes the matching jobs fail without effect, with the message "broken". */
   void fail(Predicate<Object> which) {
     fails = which;
   }
@@ -81,13 +81,13 @@ final class NodeHarness {
     held.add(kind);
   }
 
-  /** Also ends those that were cancelled, whose answers may be on their way already. */
+  /** Completes the held jobs, even cancelled ones, whose answers may already be in flight. */
   void release(Class<?> kind) {
     held.remove(kind);
     settle();
   }
 
-  /** The log applies a change while each job runs, so many times. */
+  /** Signals a state change during each of the next {@code times} jobs. */
   void churn(int times) {
     changes = times;
     step(new NodeEvent.StateChanged());
@@ -105,7 +105,7 @@ final class NodeHarness {
     return client;
   }
 
-  /** Stops at each deadline. */
+  /** Advances time, with a step at each deadline. */
   void pass(int seconds) {
     long end = facts.nanos + Duration.ofSeconds(seconds).toNanos();
     while (facts.nanos < end) {
@@ -114,7 +114,7 @@ final class NodeHarness {
     }
   }
 
-  /** In one step, so that each watch polls at most once. */
+  /** Advances time in one step, so that each watch polls at most once. */
   void jump(Duration time) {
     facts.nanos += time.toNanos();
     facts.now = facts.now.plus(time);
@@ -221,7 +221,7 @@ final class NodeHarness {
     return facts.identity().orElseThrow();
   }
 
-  /** Nothing is left half done: state, disk, port and log agree. */
+  /** Asserts that no operation is half done: state, disk, port and log agree. */
   void assertWhole() {
     Optional<NodeIdentity> self = facts.identity();
     boolean manages = self.flatMap(NodeIdentity::seat).isPresent();

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** Tells which rules were asked, and on which thread. */
+/** Records which rules were called, and on which thread. */
 public final class AskedRules extends RaftRules {
   private final Set<String> asked = new ConcurrentSkipListSet<>();
 

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What Raft promises (figure 3.2 of the paper), checked after each step of each member: election
- * safety, log matching, leader completeness, state machine safety; and that a term never goes down
- * and a vote never changes, also across crashes.
+ * Raft's safety properties (figure 3.2 of the paper), checked after each step of each member:
+ * election safety, log matching, leader completeness, state machine safety; and that a term never
+ * goes down and a vote never changes, also across crashes.
  */
 final class RaftProperties {
   private record Position(long index, long term) {}
@@ -40,7 +40,7 @@ final class RaftProperties {
     return leaders.size();
   }
 
-  /** The member begins again, with the log that its disk gave back. */
+  /** Records that the member has restarted from the log on its disk. */
   void restarted(String id) {
     Seen seen = seen(id);
     seen.checked = 0;

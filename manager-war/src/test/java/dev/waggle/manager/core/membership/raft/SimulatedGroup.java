@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * Members of one group in one thread and in virtual time: real nodes, logs and codec; simulated are
- * network, views, disks and power. Checks after every step what Raft promises.
+ * network, views, disks and power. Checks after every step the {@link RaftProperties}.
  */
 final class SimulatedGroup {
   private record Happening(long time, long order, Runnable what) {}
@@ -43,7 +43,7 @@ final class SimulatedGroup {
     int starts;
     long standsUntil;
 
-    /** So long its thread waits for each write to its disk. */
+    /** How long each fsync blocks the member's thread. */
     long fsyncMillis;
 
     private long forcesBeforeStep;
@@ -56,7 +56,7 @@ final class SimulatedGroup {
     final TreeMap<Long, String> state = new TreeMap<>();
     Leadership leadership = new Leadership.NoLeader();
 
-    /** Where it sends what is for a raft id, by its view; the newest of two. */
+    /** The machine of each raft id in this member's view; the newer one for a duplicate id. */
     Map<String, String> machines = Map.of();
 
     Member(String id, String raftId) {
@@ -163,13 +163,13 @@ final class SimulatedGroup {
   double stragglers;
   long slowest = 20;
 
-  /** Now and then a member gets no processor for up to so long; what comes to it waits. */
+  /** The longest random CPU stall of a member, in ms. Its events wait meanwhile. */
   long starving;
 
-  /** What each member says of its state: see {@link StateMachine#pauseMillis}. */
+  /** The value of each member's {@link StateMachine#pauseMillis}. */
   long pauseMillis;
 
-  /** What a test does to messages on their way. */
+  /** Lets a test change or drop messages in flight. */
   interface Wire {
     Optional<RaftMessage> carry(String from, String to, RaftMessage message);
   }
@@ -179,7 +179,7 @@ final class SimulatedGroup {
     all().forEach(this::start);
   }
 
-  /** With these rules; nobody runs yet. */
+  /** Creates the members with these rules, without starting them. */
   SimulatedGroup(
       long seed, RaftTuning tuning, RaftRules rules, List<String> ids, List<String> voters) {
     this.random = new SplittableRandom(seed);
@@ -195,7 +195,7 @@ final class SimulatedGroup {
     }
   }
 
-  /** Before the start: entries behind what is there, each with a text that tells index and term. */
+  /** Appends entries of these terms before the start. Each text names its index and term. */
   void preload(String id, long... terms) {
     ChecksummedLog log = ChecksummedLog.open(members.get(id).disk, SimulatedDisk.CIPHER);
     for (long term : terms) {
@@ -204,30 +204,30 @@ final class SimulatedGroup {
     }
   }
 
-  /** Before the start: a configuration behind what is there. */
+  /** Appends a voter configuration before the start. */
   void preload(String id, long term, List<String> voters) {
     ChecksummedLog log = ChecksummedLog.open(members.get(id).disk, SimulatedDisk.CIPHER);
     log.append(log.lastAppended() + 1, List.of(VoterHistory.entry(term, voters)));
   }
 
-  /** Before the start: it has voted so. */
+  /** Stores a vote before the start. */
   void votes(String id, long term, String candidate) {
     ChecksummedLog.open(members.get(id).disk, SimulatedDisk.CIPHER)
         .vote(term, Optional.of(candidate));
   }
 
-  /** Before the start: what is written next tells that this was committed. */
+  /** Sets the commit index before the start. The next write records it. */
   void commits(String id, long index) {
     ChecksummedLog.open(members.get(id).disk, SimulatedDisk.CIPHER).commitIndex(index);
   }
 
-  /** The disk of a member that does not run is exchanged for an older one. */
+  /** Replaces a stopped member's disk with an older copy. */
   void putBack(Member member, SimulatedDisk older) {
     member.disk = older;
     properties.restored(member.id);
   }
 
-  /** Nobody gets entries to that member; votes still arrive. */
+  /** Drops all appends to that member. Votes still arrive. */
   void loseAppendsTo(String id) {
     wire =
         (from, to, message) ->
@@ -236,7 +236,7 @@ final class SimulatedGroup {
                 : Optional.of(message);
   }
 
-  /** Whoever starts from now on keeps these rules. */
+  /** Sets the rules of members that start from now on. */
   void rules(RaftRules next) {
     rules = next;
   }
@@ -316,20 +316,20 @@ final class SimulatedGroup {
     }
   }
 
-  /** A step of its thread takes so long. As the real one, it then ticks before it reads. */
+  /** Stalls the member's thread. Like the real one, it then ticks before it reads. */
   void pause(Member member, long millis) {
     int start = member.starts;
     member.standsUntil = Math.max(member.standsUntil, now + millis);
     at(millis, () -> tick(member, start));
   }
 
-  /** One run of events with its flush; a lost disk is a crash, anything else fails the test. */
+  /** Runs a batch of events and flushes. A disk error crashes the member; others are thrown. */
   private void event(Member member, int start, Runnable what) {
     if (!member.up || member.starts != start) {
       return;
     }
     if (runOn.isPresent()) {
-      what.run(); // of a run that is not over
+      what.run(); // part of a batch, which flushes later
       return;
     }
     if (member.standsUntil > now) {
@@ -355,7 +355,7 @@ final class SimulatedGroup {
     }
   }
 
-  /** All that is done to the member comes to it before the flush. */
+  /** Delivers all events of the action to the member in one batch, with one flush. */
   void inOneRun(Member member, Runnable what) {
     event(
         member,
@@ -380,7 +380,7 @@ final class SimulatedGroup {
     try {
       member.node.close();
     } catch (LogFailedException e) {
-      // it is gone
+      // the member has crashed anyway
     }
     member.leadership = new Leadership.NoLeader();
     stopCopiesOf(member.raftId);
@@ -389,18 +389,18 @@ final class SimulatedGroup {
 
   // --- a machine with a copy of another's disk
 
-  /** It starts with what that member's disk holds now, beside it and with its cable. */
+  /** Starts a second member from a copy of this one's disk, in the same partition. */
   void runCopyOf(Member original) {
     Member copy = new Member(original.id + " copy", original.raftId);
     copy.disk = original.disk.copy();
-    properties.restored(copy.id); // what another copy before this one did is not its own
+    properties.restored(copy.id); // forget the terms and votes of an earlier copy
     members.put(copy.id, copy);
     side.put(copy.id, side.get(original.id));
     count("copied disk");
     start(copy);
   }
 
-  /** Also when the power of one of the two goes: alone a copy is an older disk. */
+  /** Stops the copies, also when either machine crashes: a lone copy is just an older disk. */
   void stopCopiesOf(String raftId) {
     List<Member> copies =
         members.values().stream().filter(m -> m.isCopy() && m.raftId.equals(raftId)).toList();
@@ -414,7 +414,7 @@ final class SimulatedGroup {
     return members.values().stream().filter(m -> m.raftId.equals(member.raftId)).count() > 1;
   }
 
-  /** The power of all machines goes at the same moment, and comes back. */
+  /** Crashes all members at once and restarts them. */
   void cutPower() {
     all().forEach(this::crash);
     all().forEach(this::start);
@@ -434,7 +434,7 @@ final class SimulatedGroup {
     return connected(from, to) && !cut.contains(from + ">" + to);
   }
 
-  /** Messages that way are lost; nobody's view shows it. */
+  /** Drops messages in this direction, without changing any view. */
   void cutOneWay(String from, String to) {
     cut.add(from + ">" + to);
   }
@@ -445,10 +445,7 @@ final class SimulatedGroup {
     cutOneWay(b, a);
   }
 
-  /**
-   * Each of them is alone in its view, beside a copy of itself, and in no other's; messages go all
-   * the same.
-   */
+  /** Gives each of these members a view of only itself and its copy. Messages still pass. */
   void hide(String... ids) {
     hidden.addAll(List.of(ids));
     changeViews();
@@ -502,7 +499,7 @@ final class SimulatedGroup {
     }
   }
 
-  /** Into two; a copy of a disk stays beside it. */
+  /** Splits the members into two random sides. A copy stays with its original. */
   void partition() {
     members.values().stream()
         .filter(m -> !m.isCopy())
@@ -531,7 +528,7 @@ final class SimulatedGroup {
     changeViews();
   }
 
-  /** Each member learns of it by itself, sooner or later. */
+  /** Delivers a new view to each member after a random delay. */
   private void changeViews() {
     for (Member member : members.values()) {
       int start = member.starts;
@@ -554,7 +551,7 @@ final class SimulatedGroup {
 
   // --- work
 
-  /** What a future calls throws into the future: kept for the end of the step. */
+  /** Runs checks in a future's callback, and saves a failure that the future would swallow. */
   private void check(Runnable checks) {
     try {
       checks.run();
@@ -563,7 +560,7 @@ final class SimulatedGroup {
     }
   }
 
-  /** Somebody who believes to lead gets a write and a read. */
+  /** Proposes a write at the member, if it believes that it leads. */
   void write(Member member) {
     if (!member.leads()) {
       return;
@@ -616,7 +613,7 @@ final class SimulatedGroup {
     event(leader, leader.starts, () -> leader.node.changeVoter(now, raftId, add, done));
   }
 
-  /** All of now: some may be gone when others were dealt with. */
+  /** Returns a copy of the member list, since crashing one member may remove others. */
   List<Member> all() {
     return List.copyOf(members.values());
   }
@@ -657,7 +654,7 @@ final class SimulatedGroup {
     return texts;
   }
 
-  /** What was acknowledged stands, what was refused does not, and all that are up agree. */
+  /** Asserts that acknowledged writes are committed, refused ones are not, and all agree. */
   void checkAgreement() {
     acknowledged.forEach((index, text) -> assertThat(committed.get(index).text()).isEqualTo(text));
     assertThat(committed.values().stream().map(Entry::text)).noneMatch(refused::contains);

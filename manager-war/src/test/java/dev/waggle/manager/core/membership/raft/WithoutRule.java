@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules with one of them left out, mostly as the library judges: what a test must notice.
- * Nothing outside of tests can leave a rule out.
+ * {@link RaftRules} with one rule disabled, mostly back to the library's behaviour, to prove that a
+ * test detects its absence. Production code cannot disable a rule.
  */
 enum WithoutRule {
   /** The library gets each append as it comes, and a heartbeat claims the whole log. */
@@ -47,7 +47,7 @@ enum WithoutRule {
           return true;
         }
       }),
-  /** A run of events goes on with what was proposed before its leadership ended. */
+  /** A batch of events still appends proposals after the leadership has ended. */
   R6(
       new RaftRules() {
         @Override
@@ -87,7 +87,7 @@ enum WithoutRule {
           return Optional.empty();
         }
       }),
-  /** Only a view tells that a leader is gone. */
+  /** A follower detects a lost leader only by a view change, not by a timeout. */
   R12_FOLLOWER(
       new RaftRules() {
         @Override
@@ -95,7 +95,7 @@ enum WithoutRule {
           return false;
         }
       }),
-  /** A leader leads until a view tells that it is alone. */
+  /** A leader steps down only on a view change, not when acknowledgements stop. */
   R12_LEADER(
       new RaftRules() {
         @Override
@@ -108,7 +108,7 @@ enum WithoutRule {
           return false;
         }
       }),
-  /** A voter that hears its leader votes for another member all the same. */
+  /** A voter in contact with its leader votes for another member all the same. */
   R12_VOTER(
       new RaftRules() {
         @Override
@@ -124,7 +124,7 @@ enum WithoutRule {
               asked);
         }
       }),
-  /** A leader answers reads by what it believes to be. */
+  /** A leader answers reads without confirming its leadership. */
   R13(
       new RaftRules() {
         @Override
@@ -132,7 +132,7 @@ enum WithoutRule {
           return true;
         }
       }),
-  /** A member that lost a record stands like any other. */
+  /** A member that lost a record stands for election like any other. */
   R14_STANDS(
       new RaftRules() {
         @Override
@@ -148,7 +148,7 @@ enum WithoutRule {
           return mine;
         }
       }),
-  /** A raft id twice in the view means nothing. */
+  /** A duplicate raft id in the view is ignored. */
   R15(
       new RaftRules() {
         @Override
@@ -156,7 +156,7 @@ enum WithoutRule {
           return false;
         }
       }),
-  /** Only a view shows who is there. */
+  /** Only members of the view count as reachable. */
   R17(
       new RaftRules() {
         @Override
@@ -164,7 +164,7 @@ enum WithoutRule {
           return false;
         }
       }),
-  /** A leader stays, whoever it does not reach. */
+  /** A leader never yields because of a member that it cannot reach. */
   R18(
       new RaftRules() {
         @Override
@@ -188,7 +188,7 @@ enum WithoutRule {
           return false;
         }
       }),
-  /** A lost record counts until somebody brings it back. */
+  /** A lost record is awaited even if no other member has it. */
   R21(
       new RaftRules() {
         @Override
@@ -196,7 +196,7 @@ enum WithoutRule {
           return false;
         }
       }),
-  /** Whoever asks first after a pause is elected. */
+  /** The first candidate after a pause is elected. */
   R22(
       new RaftRules() {
         @Override

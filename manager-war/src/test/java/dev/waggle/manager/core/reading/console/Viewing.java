@@ -23,14 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Asks views as a page does. */
+/** Queries the console's views as a page does. */
 final class Viewing {
   static final long MB = 1 << 20;
   static final long CPU = 1_000_000_000;
 
   private Viewing() {}
 
-  /** The state after the real orchestrators and the real scheduler have had their say. */
+  /** The state after the real orchestrators and the real scheduler have run. */
   static ClusterState decided(Clusters.Part... parts) {
     Draft draft = draftOf(clusterWith(parts));
     TestContext context = at(1_000);

@@ -35,24 +35,24 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Swarms of the nodes n1, n2 and n3, and questions to them. */
+/** Builds swarms of the nodes n1, n2 and n3, and commands, for forecast tests. */
 final class Futures {
   static final LogMembers ONE_MANAGER = new LogMembers(List.of("m"), Set.of("m"));
 
   private Futures() {}
 
-  /** The three nodes, unless {@code more} has others of their names, and what runs there. */
+  /** Returns the three nodes plus {@code more}, which may replace nodes of the same name. */
   static ClusterState swarm(Clusters.Part... more) {
     Map<ObjectRef, StoredObject> objects = new LinkedHashMap<>();
     Stream.concat(Stream.of(cluster(), node("n1"), node("n2"), node("n3")), Stream.of(more))
         .flatMap(Clusters.Part::objects)
-        // A version, as the log gives it: the next spec is numbered by it.
+        // Set a version as the log would: the next spec's number derives from it.
         .map(object -> object instanceof Service s ? s.withVersion(new Version(1)) : object)
         .forEach(object -> objects.put(ObjectRef.of(object), object));
     return Clusters.clusterWith(() -> objects.values().stream());
   }
 
-  /** The service with so many replicas, which run on n1, n2, n3, n1 and so on. */
+  /** The service with this many replicas, which run on n1, n2, n3, n1 and so on. */
   static Clusters.Part running(ServiceFixture service, int replicas) {
     String name = service.build().name();
     return () ->
@@ -103,7 +103,7 @@ final class Futures {
     return Clusters.committed(draft, Clusters.at(0));
   }
 
-  /** "n1 2>3", for each node of the plan. */
+  /** Returns each node's task count before and after the plan, such as "n1 2>3". */
   static List<String> nodes(Plan plan) {
     return plan.nodes().stream().map(n -> n.name() + " " + n.before() + ">" + n.after()).toList();
   }

@@ -63,7 +63,7 @@ public final class Recording implements HistoryReader {
     rows.addAll(HistoryRows.of(LINE, log.entry(decision), EntryLog.START));
   }
 
-  /** A secret of the name {@code db}; it replaces the one that has the name. */
+  /** Creates a secret named {@code db}, which supersedes the current one. */
   public void secret(String id) {
     SecretSpec spec = SecretSpecBuilder.builder().name(Optional.of("db")).extra(Extra.NONE).build();
     Secret secret = new Secret(new SecretId(Clusters.id(id)), Version.NONE, now(), now(), spec);
@@ -80,7 +80,7 @@ public final class Recording implements HistoryReader {
     IntStream.range(0, seconds).forEach(any -> log.nothing());
   }
 
-  /** Oldest first; a test may delete some. */
+  /** Returns the mutable list of rows, oldest first. */
   public List<HistoryRow> rows() {
     return rows;
   }
