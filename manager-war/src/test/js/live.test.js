@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import { virtualTime } from "./browser.js";
-import { closeUnasked, connection, followSwarm, view } from "#ui/live.js";
+import { closeUnusedFeeds, connection, followSwarm, view } from "#ui/live.js";
 import { drawWith } from "#ui/redraw.js";
 
 /** @type {{name: string, signal?: AbortSignal | null, respond: (response: Response) => void}[]} */
@@ -25,7 +25,7 @@ const open = () => requests.filter(({ signal }) => !signal?.aborted).map(({ name
 function draw(page) {
   const drawn = page();
   followSwarm();
-  closeUnasked();
+  closeUnusedFeeds();
   return drawn;
 }
 
@@ -40,7 +40,7 @@ async function twoAnswered() {
 }
 
 afterEach(() => {
-  closeUnasked();
+  closeUnusedFeeds();
   requests = [];
   location.hash = "#/";
 });

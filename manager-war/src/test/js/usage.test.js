@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { afterEach, test } from "node:test";
 import "./browser.js";
-import { closeUnasked, connection } from "#ui/live.js";
+import { closeUnusedFeeds, connection } from "#ui/live.js";
 import { drawWith } from "#ui/redraw.js";
 import { amount, cpus, MISSING, partial, size } from "#ui/usage/figures.js";
 import { resourceOf } from "#ui/usage/hints.js";
@@ -19,7 +19,7 @@ Object.assign(globalThis, {
 
 function draw() {
   const reading = usage({});
-  closeUnasked();
+  closeUnusedFeeds();
   return reading;
 }
 
@@ -28,7 +28,7 @@ const answered = () =>
 
 afterEach(() => {
   drawWith(() => {});
-  closeUnasked();
+  closeUnusedFeeds();
   [requests, status, Date.now, location.hash] = [0, 200, now, "#/"];
   Object.assign(connection, { paused: false, frame: undefined });
   Object.assign(document, { hidden: false });

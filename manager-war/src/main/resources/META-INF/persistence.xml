@@ -13,11 +13,11 @@
     <shared-cache-mode>NONE</shared-cache-mode>
     <validation-mode>NONE</validation-mode>
     <properties>
-      <!-- WildFly would open the unit itself, and fail for want of EclipseLink. -->
+      <!-- WildFly would open the unit itself, and fail because it lacks EclipseLink. -->
       <property name="jboss.as.jpa.managed" value="false"/>
       <property name="eclipselink.weaving" value="false"/>
       <property name="eclipselink.jdbc.batch-writing" value="JDBC"/>
-      <!-- What goes wrong comes as an exception, and is told in one line. -->
+      <!-- Failures arrive as exceptions, which the node logs in one line. -->
       <property name="eclipselink.logging.level" value="OFF"/>
     </properties>
   </persistence-unit>

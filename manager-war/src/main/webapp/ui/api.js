@@ -1,9 +1,9 @@
-// Every request of the page. A session has two halves: the browser sends the cookie, we the key.
+// The API client. Each request needs both the session cookie and the key from localStorage.
 const KEY = "waggle.key";
 
 /** @typedef {{signal?: AbortSignal, headers?: Record<string, string>}} Options */
 
-/** What the manager answered instead of doing it. Status 0 means that it did not answer. */
+/** An error response from the manager. Status 0 means that there was no response. */
 export class Refusal extends Error {
   /** @param {number} status @param {string} message @param {any} [answer] its whole body */
   constructor(status, message, answer) {
@@ -15,7 +15,7 @@ export class Refusal extends Error {
 
 /**
  * Fires "over" when a manager does not know the session, "view-only" when it may no longer write,
- * and "left" when the person signs out.
+ * and "left" when the user signs out.
  */
 export const sessionEvents = new EventTarget();
 
@@ -42,7 +42,7 @@ export function asRefusal(error) {
   return new Refusal(0, "The manager does not answer. Check that it runs, and try again.");
 }
 
-/** A successful response, not yet read. @param {string} method @param {string} path @param {unknown} [body] @param {Options} [options] */
+/** Sends a request and returns the unread response. Throws a Refusal unless it succeeded. @param {string} method @param {string} path @param {unknown} [body] @param {Options} [options] */
 export async function open(method, path, body, { signal, headers } = {}) {
   const key = storedKey();
   const response = await fetch(path, {
@@ -59,7 +59,7 @@ export async function open(method, path, body, { signal, headers } = {}) {
     sessionEvents.dispatchEvent(new Event("view-only"));
   }
   if (response.ok) return response;
-  // A refused link says nothing about the session, nor does an answer to an earlier key.
+  // A 401 for a sign-in link, or for an earlier key, does not end the current session.
   const signsIn = method === "POST" && path.endsWith("/console/session");
   if (response.status === 401 && !signsIn && key === storedKey()) {
     sessionEvents.dispatchEvent(new Event("over"));
@@ -81,7 +81,7 @@ export async function request(method, path, body, options) {
 }
 
 /**
- * Reads a view once; with `at` in the query, as it was then.
+ * Reads a view once. With `at` in the query, reads its state at that time.
  * @template {string} N @param {N} name @param {Record<string, string | number | undefined>} query @param {Options} [options]
  */
 export function readView(name, query, options) {

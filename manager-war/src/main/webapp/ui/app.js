@@ -1,9 +1,9 @@
-// Address to page: draws the frame around the page that the address names, whenever state changes.
+// The entry point: renders the frame and the page that the URL names whenever state changes.
 import { frame } from "./frame/frame.js";
 import "./frame/keys.js";
 import { signInBox } from "./frame/sign-in.js";
 import { html, keyed, nothing, render } from "./lit.js";
-import { closeUnasked, connection, followSwarm } from "./live.js";
+import { closeUnusedFeeds, connection, followSwarm } from "./live.js";
 import { closeDialog, dialog, showDialogs } from "./parts/dialog.js";
 import { emptyState } from "./parts/states.js";
 import { visible } from "./parts/text.js";
@@ -12,7 +12,7 @@ import { PAGES } from "./registry.js";
 import { href, route } from "./router.js";
 import { may, openLink, resume, session, sessionIsOver } from "./session.js";
 
-/** What was drawn last. A new link that is pasted into the address returns there. */
+/** The route rendered last. It is restored after a sign-in link is pasted into the URL. */
 let shown = { page: "", id: "", hash: "#/" };
 
 function page() {
@@ -37,11 +37,11 @@ function draw() {
     signedIn = html`${frame(content, who)}${dialog()}`;
   }
   render(html`${signedIn ?? nothing}${signInBox()}`, document.body);
-  closeUnasked();
+  closeUnusedFeeds();
   showDialogs();
 }
 
-/** Opens the link in the address, if there is one, and takes its code out of the history. */
+/** Signs in with the code in the URL, if any, and removes the code from the browser history. */
 function takeLink() {
   const code = /^#([^/].*)/.exec(location.hash)?.[1];
   if (code) {
@@ -55,7 +55,7 @@ addEventListener("popstate", () => {
   if (takeLink()) return;
   const { page, id } = route();
   if (page === shown.page && id === shown.id) return redraw();
-  // As after loading a page: its top is in view, and a screen reader begins there.
+  // Behave like a page load: scroll to the top, and move a screen reader's focus there.
   closeDialog();
   redrawAndFocus("main");
   document.querySelector("main")?.scrollTo(0, 0);
@@ -63,7 +63,7 @@ addEventListener("popstate", () => {
 });
 
 setInterval(() => {
-  // After the last session the listener closes, so no 401 would tell.
+  // The manager closes the port when the last session expires, so no 401 would arrive.
   const expired = Date.parse(session()?.ExpiresAt ?? "") < Date.now();
   if (expired && connection.lostAt) sessionIsOver();
   if (!connection.paused && !document.hidden) redraw();

@@ -1,6 +1,6 @@
-// What a drawing asks for is kept up to date; what the next drawing does not ask for is closed.
-// A browser has six connections to a server for all its tabs, so a tab has one stream and polls
-// the rest, and a hidden tab has none.
+// Live data. A feed stays up to date as long as each render requests it, and is then closed. A
+// browser allows six connections per server across all tabs, so a tab opens one stream and polls
+// the rest, and a hidden tab opens none.
 import { asRefusal, request, sessionEvents, url } from "./api.js";
 import { redraw } from "./redraw.js";
 import { route } from "./router.js";
@@ -8,19 +8,19 @@ import { signIn } from "./session.js";
 import { follow } from "./stream.js";
 
 const RETRY_MS = 1000;
-/** So long a broken stream may take to come back before the page says so. */
+/** How long a broken stream may take to reconnect before the page reports an outage. */
 const RECONNECT_MS = 2000;
 const HIDDEN_MS = 10_000;
 
 /**
- * The newest answer, or why there is none. While `earlier` is set, `data` is still the answer to
- * the previous filter or page, so that a list does not blink.
+ * The latest response or error. While `earlier` is set, `data` is still the response for the
+ * previous filter or page, so that a list does not flicker.
  * @template T
  * @typedef {{data?: T, error?: import("./api.js").Refusal, earlier?: boolean, takenAt?: number}} Source
  */
 /** @typedef {import("./router.js").Query} Query */
 
-/** `lostAt` is when the manager stopped answering; `frame` is what it last said of the swarm. */
+/** `lostAt` is when the manager stopped answering; `frame` is its latest swarm summary. */
 export const connection = {
   paused: false,
   lostAt: "",
@@ -30,13 +30,13 @@ export const connection = {
   frame: undefined,
 };
 
-/** Every view has a frame, and no other answer has. @param {unknown} answer */
+/** Returns the swarm summary (`Frame`), which only the responses of views include. @param {unknown} answer */
 const frameOf = (answer) =>
   /** @type {import("./types.js").View<"frame"> | undefined} */ (answer)?.Frame;
 
 class Feed {
   /** @type {unknown} */ data;
-  /** @type {unknown} What came during a pause. */ held;
+  /** @type {unknown} The latest response received while paused. */ held;
   /** @type {Source<unknown>["error"]} */ error;
   earlier = false;
   takenAt = 0;
@@ -57,7 +57,7 @@ class Feed {
     const { signal } = (this.running = new AbortController());
     while (!signal.aborted && !signIn.needed) {
       let wait = Number(this.every);
-      // Polling goes on when the tab is shown.
+      // Polling resumes when the tab becomes visible.
       if (wait && document.hidden) return this.running.abort();
       try {
         if (this.every === "stream")
@@ -70,7 +70,7 @@ class Feed {
         if (signal.aborted) return;
         const refusal = asRefusal(error);
         wait = this.fail(refusal);
-        // A frozen manager accepts the next connection, too, and then says nothing.
+        // A frozen manager also accepts the next connection, but never responds.
         if (this.every === "stream" && !refusal.status && this.failures === 1)
           this.overdue = setTimeout(() => signal.aborted || this.fail(refusal), RECONNECT_MS);
       }
@@ -95,21 +95,21 @@ class Feed {
   }
 
   /**
-   * What is on the page stays there, unless the manager says that it is wrong.
+   * Handles a failed request. The old data stays on the page if the error is transient.
    * @param {import("./api.js").Refusal} refusal
-   * @returns {number} when to ask again; 0 for never
+   * @returns {number} the retry delay in milliseconds; 0 for no retry
    */
   fail(refusal) {
     clearTimeout(this.overdue);
-    const passing = refusal.status === 0 || refusal.status >= 500;
+    const retryable = refusal.status === 0 || refusal.status >= 500;
     // A stream is also cut when its session ends: only the second failure is an outage.
-    if (refusal.status === 401 || (passing && ++this.failures === 1)) return RETRY_MS / 5;
+    if (refusal.status === 401 || (retryable && ++this.failures === 1)) return RETRY_MS / 5;
     if (this.every === "stream")
-      connection.lostAt = passing ? connection.lostAt || new Date().toISOString() : "";
-    if (!passing || !this.data || this.earlier)
+      connection.lostAt = retryable ? connection.lostAt || new Date().toISOString() : "";
+    if (!retryable || !this.data || this.earlier)
       Object.assign(this, { data: undefined, error: refusal });
     redraw();
-    return passing || this.every ? RETRY_MS : 0;
+    return retryable || this.every ? RETRY_MS : 0;
   }
 }
 
@@ -121,8 +121,8 @@ let asked = new Map();
 const streaming = () => [...asked.values()].find((feed) => feed.every === "stream" && !feed.error);
 
 /**
- * Calls with one address share a feed. A new address inherits the answer of the feed that had the
- * same page, path and position among the calls in the last drawing.
+ * Returns the feed for a URL, shared by all callers. A new feed starts with the data of the feed
+ * that had the same page, path and call position in the last render.
  * @template T @param {string} path @param {Query} query @param {number | "stream"} every
  */
 function ask(path, query, every) {
@@ -140,7 +140,7 @@ function ask(path, query, every) {
 }
 
 /**
- * A view of the managers, now or at the time in the address.
+ * Subscribes to a manager's view: live, or at the time in the URL.
  * @template {string} N @param {N} name @param {Query} [query]
  * @returns {Source<import("./types.js").View<N>>}
  */
@@ -152,7 +152,7 @@ export function view(name, query = {}) {
 }
 
 /**
- * Any other GET, polled; with `everyMs` 0 it is read once.
+ * Polls any other GET route. With `everyMs` 0, reads it once.
  * @template {string} P @param {P} path @param {Query} [query]
  * @returns {Source<import("./types.js").Answer<"GET", P>>}
  */
@@ -160,24 +160,24 @@ export function read(path, query = {}, { everyMs = 2000 } = {}) {
   return ask(path, query, everyMs);
 }
 
-/** Ends the page's part of a drawing. Each view tells of the swarm; a page without one needs this. */
+/** Streams the swarm summary if the page has no view that does. Call after rendering the page. */
 export function followSwarm() {
   if (!streaming()) ask("/waggle/v1/view/frame", {}, "stream");
 }
 
-/** The swarm as the page's own answer has it, which in the past or in a pause is not the newest. */
+/** Returns the swarm summary that matches the page's data, which may be past or paused. */
 export function shownFrame() {
   return [...asked.values()].map((feed) => frameOf(feed.data)).find(Boolean) ?? connection.frame;
 }
 
-/** Ends a drawing. */
-export function closeUnasked() {
+/** Closes the feeds that this render did not request. Call at the end of each render. */
+export function closeUnusedFeeds() {
   for (const [key, feed] of feeds) if (!asked.has(key)) feed.running.abort();
   feeds = asked;
   asked = new Map();
 }
 
-/** Polls now, for after a change. */
+/** Polls all feeds at once. Call after a change. */
 export function refresh() {
   connection.changedAt = Date.now();
   for (const feed of feeds.values()) feed.wake();
@@ -193,12 +193,12 @@ export function pause(paused) {
 const restart = () => feeds.forEach((feed) => feed.run());
 sessionEvents.addEventListener("begun", restart);
 
-let hiding = 0;
+let hideTimer = 0;
 document.addEventListener("visibilitychange", () => {
-  clearTimeout(hiding);
+  clearTimeout(hideTimer);
   if (document.hidden)
-    hiding = setTimeout(() => feeds.forEach((feed) => feed.running.abort()), HIDDEN_MS);
+    hideTimer = setTimeout(() => feeds.forEach((feed) => feed.running.abort()), HIDDEN_MS);
   else for (const feed of feeds.values()) if (feed.running.signal.aborted) feed.run();
 });
-// A page that the browser keeps for "back" is frozen: no timer would give its connections back.
+// Timers do not run in the back/forward cache, so release the connections now.
 addEventListener("pagehide", () => feeds.forEach((feed) => feed.running.abort()));

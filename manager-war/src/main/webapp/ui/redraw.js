@@ -1,4 +1,4 @@
-// The whole console is one function of its state. Whoever changes state asks for a new drawing.
+// The whole console is rendered from its state. Call `redraw` after each change of state.
 let draw = () => {};
 let asked = false;
 
@@ -8,7 +8,7 @@ export function drawWith(drawing) {
   redraw();
 }
 
-/** Draws once, however often it is called before that. */
+/** Schedules a render. Several calls before it runs cause only one. */
 export function redraw() {
   if (asked) return;
   asked = true;
@@ -18,7 +18,7 @@ export function redraw() {
   });
 }
 
-/** Draws, and then moves the focus to what was drawn. @param {string} selector */
+/** Renders, and then focuses the element. @param {string} selector */
 export function redrawAndFocus(selector) {
   redraw();
   queueMicrotask(() => {

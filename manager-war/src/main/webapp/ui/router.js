@@ -1,4 +1,4 @@
-// The address holds page, filter, order and time, so that it can be sent to somebody else.
+// Hash routing. The URL holds page, filter, order and time, so that it can be shared.
 import { url } from "./api.js";
 import { redraw } from "./redraw.js";
 
@@ -21,12 +21,12 @@ export function route() {
   return { page, id, tab, query: Object.fromEntries(new URLSearchParams(search)) };
 }
 
-/** The page without its query: what stays the same while one filters and sorts. */
+/** Returns the URL's hash without its query, so filtering and sorting do not change it. */
 export function place() {
   return location.hash.split("?")[0] ?? "";
 }
 
-/** The address of a page, at the time that is shown now. @param {string[]} parts @param {Query} [query] */
+/** Returns a page's URL, keeping the chosen time. @param {string[]} parts @param {Query} [query] */
 export function href(parts, query = {}) {
   const path = parts.filter(Boolean).map(encodeURIComponent).join("/");
   return url(`#/${path}`, { at: route().query.at, ...query });
@@ -37,7 +37,7 @@ export function go(parts, query) {
   location.hash = href(parts, query);
 }
 
-/** This page with other parameters, from its first row. @param {Query} changes */
+/** Returns this page's URL with changed parameters, and resets the paging. @param {Query} changes */
 export function hrefWith(changes) {
   const { page, id, tab, query } = route();
   return href([page, id, tab], { ...query, page: undefined, ...changes });
@@ -49,7 +49,7 @@ export function setQuery(changes, replace = false) {
   redraw();
 }
 
-/** The parameters of the address that a list sends on. @param {Route} from @param {string[]} more */
+/** Returns the URL parameters that a list passes to the manager. @param {Route} from @param {string[]} more */
 export function listQuery(from, ...more) {
   return Object.fromEntries(["q", "sort", "page", ...more].map((key) => [key, from.query[key]]));
 }

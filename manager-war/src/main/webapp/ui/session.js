@@ -1,4 +1,4 @@
-// Who is signed in. The managers enforce the roles; the page only leaves out what they would refuse.
+// The current session. The managers enforce roles; the page only hides what they would refuse.
 import { asRefusal, request, sessionEvents, storedKey, storeKey } from "./api.js";
 import { redraw } from "./redraw.js";
 
@@ -8,13 +8,13 @@ const ROLES = ["viewer", "operator", "administrator"];
 /** @typedef {import("./types.js").Answer<"GET", typeof PATH> & {lowered?: boolean}} Session */
 /** @typedef {Session["Role"]} Role */
 
-/** @type {Session | undefined} It outlasts its end, so that the page stays as it was. */
+/** @type {Session | undefined} Kept after it ends, so that the page stays visible. */
 let current;
 
-/** Whether a link is needed, why the last one was refused, and a link that is still good. */
+/** Whether sign-in is needed, the last error, and a link's code that can still be retried. */
 export const signIn = { needed: false, refusal: "", unused: "" };
 
-/** Other users of this machine can take such a port, so each link has an origin of its own. */
+/** Other local users can take over a loopback port, so each sign-in link has its own origin. */
 export const onLoopback =
   location.protocol === "http:" && /(^|\.)localhost$|^127\.0\.0\.1$/.test(location.hostname);
 
@@ -70,7 +70,7 @@ export async function resume() {
 }
 
 export async function signOut() {
-  // Without the key the cookie is worth nothing, even if no leader could record the end.
+  // Even if this request fails, deleting the key makes the cookie useless.
   await request("DELETE", PATH, undefined, { signal: AbortSignal.timeout(3000) }).catch(() => {});
   storeKey(null);
   current = undefined;

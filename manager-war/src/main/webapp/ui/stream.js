@@ -2,7 +2,7 @@
 import { open, Refusal } from "./api.js";
 
 const TICK_MS = 500;
-/** A manager may compute its first answer for a while. After that it writes each second. */
+/** A manager may take a while to send the first event. After that, it sends one each second. */
 const FIRST_TICKS = 30;
 const SILENT_TICKS = 7;
 
@@ -12,7 +12,7 @@ const SILENT_TICKS = 7;
  */
 export async function follow(address, signal, take) {
   const silent = new AbortController();
-  // Counted in ticks: the time in which this tab was busy or asleep is no silence of the manager.
+  // Count ticks, so that time in which this tab was busy or asleep does not cause a timeout.
   let left = FIRST_TICKS;
   const timer = setInterval(() => --left || silent.abort(), TICK_MS);
   try {

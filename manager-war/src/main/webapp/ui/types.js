@@ -13,7 +13,7 @@
  */
 
 /**
- * What a table with keys like "services/{id}" has for a path. An exact key wins.
+ * Looks up a path in a table with keys like "services/{id}". An exact key wins.
  * @template Table, P
  * @typedef {P extends keyof Table ? Table[P]
  *   : {[K in keyof Table]: Segments<P> extends Segments<K> ? Table[K] : never}[keyof Table]} Match
@@ -21,7 +21,7 @@
 
 /** @template T @typedef {T extends {content: {"application/json": infer Body}} ? Body : never} Json */
 /** @template T, K @typedef {T extends unknown ? T[K & keyof T] : never} Member */
-/** `never` would fit everywhere. @template T @typedef {[T] extends [never] ? unknown : T} Known */
+/** Turns `never` into `unknown`, because `never` would pass every type check. @template T @typedef {[T] extends [never] ? unknown : T} Known */
 /** @template {string} M @template P @typedef {Member<Match<Paths, P>, Lowercase<M>>} Operation */
 
 /**
@@ -31,7 +31,7 @@
  */
 
 /** A request may leave out any field. @template T @typedef {T extends object ? {[K in keyof T]?: Sent<T[K]>} : T} Sent */
-/** What a POST to a path takes. @template P @typedef {Sent<Known<Json<Member<Operation<"POST", P>, "requestBody">>>>} Body */
+/** The request body of a POST to a path. @template P @typedef {Sent<Known<Json<Member<Operation<"POST", P>, "requestBody">>>>} Body */
 
 /**
  * A view by its name, now or in the past.

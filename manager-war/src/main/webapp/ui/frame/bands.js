@@ -1,4 +1,4 @@
-// Bands across the page say why it is not what it usually is: live, led and in the present.
+// Banners for unusual states: disconnected, no leader, rehearsal, past view, session notices.
 import { html, nothing } from "../lit.js";
 import { connection } from "../live.js";
 import { button } from "../parts/controls.js";

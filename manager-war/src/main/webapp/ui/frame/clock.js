@@ -1,4 +1,4 @@
-// The time that all pages show. It is in the address, so that it can be sent to somebody else.
+// The time picker. The chosen time is in the URL, so that a past view can be shared.
 import { asRefusal, readView } from "../api.js";
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
@@ -11,11 +11,11 @@ import { route, setQuery } from "../router.js";
 
 const STEP_MS = 60_000;
 
-/** `value` is what the field begins with; then the field owns what is typed. @type {{value: string, error: string, busy?: boolean} | undefined} */
+/** The state of the open panel. `value` is only the input's initial value. @type {{value: string, error: string, busy?: boolean} | undefined} */
 let panel;
-let asking = 0;
+let lastRequest = 0;
 
-/** As a field for a local time takes it. @param {number} ms */
+/** Formats a time for a datetime-local input. @param {number} ms */
 const local = (ms) =>
   new Date(ms - new Date(ms).getTimezoneOffset() * 60_000).toISOString().slice(0, 19);
 
@@ -25,7 +25,7 @@ const typed = () =>
 /** @param {boolean} [focus] whether the clock's button gets the focus back */
 function close(focus) {
   panel = undefined;
-  asking++;
+  lastRequest++;
   if (focus) redrawAndFocus("#clock");
   else redraw();
 }
@@ -36,9 +36,9 @@ function toggle() {
   redrawAndFocus("#clock-at");
 }
 
-/** Whether the manager can show the moment; else the field says why. @param {number} ms */
-async function travel(ms) {
-  const mine = ++asking;
+/** Shows the swarm at the given time. On failure, shows the error and returns false. @param {number} ms */
+async function goToTime(ms) {
+  const mine = ++lastRequest;
   let error = Number.isNaN(ms) ? "Enter a date and a time." : "";
   if (!error && panel) {
     Object.assign(panel, { error, busy: true });
@@ -48,9 +48,9 @@ async function travel(ms) {
       () => "",
       (thrown) => asRefusal(thrown).message,
     );
-    if (mine === asking && !error) setQuery({ at });
+    if (mine === lastRequest && !error) setQuery({ at });
   }
-  if (mine !== asking || !panel) return false;
+  if (mine !== lastRequest || !panel) return false;
   panel.busy = false;
   // The manager's times are in UTC, and the field's are not.
   panel.error = error.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, dateTime);
@@ -61,14 +61,14 @@ async function travel(ms) {
 /** @param {Event} event */
 async function show(event) {
   event.preventDefault();
-  if (await travel(typed())) close(true);
+  if (await goToTime(typed())) close(true);
 }
 
 /** @param {number} byMs */
 function step(byMs) {
   const ms = Math.min((typed() || Date.now()) + byMs, Date.now());
   /** @type {HTMLInputElement} */ (document.querySelector("#clock-at")).value = local(ms);
-  travel(typed());
+  goToTime(typed());
 }
 
 /** @param {NonNullable<typeof panel>} state */
@@ -99,7 +99,7 @@ function form({ value, error, busy }) {
   </form>`;
 }
 
-// The browser's calendar is outside the page, so losing the focus to nothing closes nothing.
+// Not on focusout, which also fires when the browser's own date picker opens.
 for (const type of ["pointerdown", "focusin"]) {
   addEventListener(type, ({ target }) => {
     if (panel && target instanceof Element && !target.closest(".clock")) close();
@@ -127,7 +127,7 @@ export function clock() {
   </div>`;
 }
 
-/** What the history cannot tell of the moment that is shown. */
+/** Renders the list of facts that the history lacks for the chosen time. */
 export function notKnown() {
   const sentences = view("frame").data?.Past?.Unknown ?? [];
   if (!sentences.length) return nothing;

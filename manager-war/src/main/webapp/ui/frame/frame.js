@@ -1,4 +1,4 @@
-// What is the same on every page: navigation, search, the connection, the clock and who one is.
+// The layout around every page: navigation, search, connection status, time picker and user.
 import { html, keyed, nothing } from "../lit.js";
 import { connection, pause, shownFrame } from "../live.js";
 import { button } from "../parts/controls.js";

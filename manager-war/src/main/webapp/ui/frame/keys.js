@@ -1,4 +1,4 @@
-// The keys. Those without Ctrl can be turned off, since speech input types them by accident.
+// Keyboard shortcuts. Those without Ctrl can be disabled, since speech input triggers them.
 import { html } from "../lit.js";
 import { connection, pause } from "../live.js";
 import { openDialog } from "../parts/dialog.js";
@@ -8,7 +8,7 @@ import { may, session } from "../session.js";
 
 const OFF = "waggle.single-keys-off";
 
-/** After "g", these go to a page. @type {Record<string, string>} */
+/** The pages that these keys open after "g". @type {Record<string, string>} */
 const GO = { o: "", s: "services", n: "nodes", h: "history" };
 let afterG = false;
 

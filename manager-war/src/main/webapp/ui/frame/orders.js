@@ -1,4 +1,4 @@
-// Orders in the search: a verb, a name, and for "scale" a number. An order only opens its plan.
+// Commands ("orders") typed into the search, such as "scale web 5". A change only opens its plan.
 import { remove, restart, rollBack, scale, update } from "../pages/service-changes.js";
 import { setAvailability, whatIf } from "../pages/node-changes.js";
 import { go } from "../router.js";
@@ -8,7 +8,7 @@ import { go } from "../router.js";
  *   needsLeader?: false, run: (target: any, amount?: string) => unknown}} Order
  */
 
-/** `run` gets the object's row of its view. @type {Order[]} */
+/** `run` receives the target's row from the list of services or nodes. @type {Order[]} */
 const ORDERS = [
   { verb: /^scale$/, label: "Scale", kind: "service", role: "operator", run: scale },
   { verb: /^update$/, label: "Update", kind: "service", role: "operator", run: update },

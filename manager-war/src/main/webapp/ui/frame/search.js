@@ -1,4 +1,4 @@
-// One field that finds pages and objects, and takes orders. The manager ranks the objects.
+// The search field for pages, objects and commands. The manager ranks the objects.
 import { asRefusal, readView } from "../api.js";
 import { html, live, nothing } from "../lit.js";
 import { icon } from "../parts/icons.js";
@@ -12,7 +12,7 @@ import { may } from "../session.js";
 import { whyOff } from "../swarm.js";
 import { parseOrder } from "./orders.js";
 
-const MOST = 8;
+const MAX_RESULTS = 8;
 
 /** @typedef {{icon: import("../parts/icons.js").IconName, label: string, hint: string, run: () => unknown}} Option */
 
@@ -21,7 +21,7 @@ let chosen = 0;
 /** @type {Option[] | undefined} */
 let options;
 let nothingFound = "";
-/** Ends when `options` are those of `typed`. */
+/** Resolves when `options` holds the results for `typed`. */
 let finding = Promise.resolve();
 
 /** @template {string} N @param {N} name @param {string} q */
@@ -38,7 +38,7 @@ async function find(input) {
     const off = may(order.role)
       ? (order.needsLeader ?? whyOff())
       : `This needs the role ${order.role}.`;
-    // The list also matches images and addresses, but an order is only ever for a name.
+    // The view also matches images and addresses, but a command must match only names.
     const rank = (/** @type {{Name: string}} */ { Name }) =>
       Name.toLowerCase().indexOf(name.toLowerCase()) * 1000 + Name.length;
     const named = (await matches(path, name)).Rows.filter((row) =>
@@ -84,7 +84,7 @@ function type(input) {
   chosen = 0;
   const show = (/** @type {Option[] | undefined} */ found, instead = "Nothing found.") => {
     if (typed !== input) return;
-    options = found?.slice(0, MOST);
+    options = found?.slice(0, MAX_RESULTS);
     nothingFound = instead;
     redraw();
   };

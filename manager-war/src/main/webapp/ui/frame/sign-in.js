@@ -1,4 +1,4 @@
-// The box for a link. It lies over the page, which stays as it was, with all that was typed.
+// The sign-in dialog. It overlays the page, so that unsaved input is kept.
 import { storedKey } from "../api.js";
 import { html, nothing } from "../lit.js";
 import { command } from "../parts/command.js";
@@ -7,7 +7,7 @@ import { field, valuesOf } from "../parts/form.js";
 import { redraw } from "../redraw.js";
 import { onLoopback, openLink, resume, session, signIn } from "../session.js";
 
-/** Whether the person opened the box before the session expired. */
+/** Whether the user opened the dialog before the session expired. */
 let early = false;
 
 export function askForLink() {
@@ -29,13 +29,13 @@ async function submit(event) {
 
 export function signInBox() {
   if (!signIn.needed && !early) {
-    // Only a dialog that is closed gives the focus back; one that is removed does not.
+    // Close the dialog first, because removing it would not restore the focus.
     /** @type {HTMLDialogElement | null} */ (document.querySelector("#sign-in"))?.close();
     return nothing;
   }
   const over = session() && signIn.needed && !signIn.refusal;
   const refusal = signIn.refusal ? { field: "Link", message: signIn.refusal } : undefined;
-  // A pasted link would open in this origin, where another user's code may have stayed.
+  // On loopback, another local user may have left code in this origin, so offer no pasting.
   const pastes = !onLoopback || signIn.unused;
   const linkField = html`<div aria-live="polite">
       ${field({ name: "Link", label: "Link", value: signIn.unused, mono: true }, refusal)}
@@ -65,7 +65,7 @@ export function signInBox() {
   </dialog>`;
 }
 
-/** If the session is over after all, the box comes back. */
+/** Resumes the stored session. If it has ended, the dialog reopens. */
 function keepSession() {
   dismiss();
   resume();

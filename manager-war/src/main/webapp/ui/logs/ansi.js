@@ -1,11 +1,11 @@
-// ANSI colours as classes. Each colour becomes the nearest one that can be read on the page's ground.
-// Other escape sequences stay in the text, where they are made visible.
+// Turns ANSI colours into CSS classes, choosing the nearest colour that is readable on the page's
+// background. Other escape sequences stay in the text, where they are made visible.
 
 const SGR = new RegExp(`${String.fromCharCode(27)}\\[([\\d;]*)m`);
-/** Black and white depend on the terminal's ground, so both are the colour of text. */
+/** Black and white depend on the terminal's background, so both get the default colour. */
 const HUES = ["", "red", "green", "yellow", "blue", "magenta", "cyan", ""];
 
-/** @typedef {{ink?: string, ground?: string, weight?: string, italic?: string, underline?: string}} Look */
+/** @typedef {{ink?: string, background?: string, weight?: string, italic?: string, underline?: string}} Look */
 /** @typedef {{text: string, classes: string}} Piece */
 
 /** @type {Record<number, Look>} */
@@ -18,14 +18,14 @@ const SWITCHES = {
   23: { italic: "" },
   24: { underline: "" },
   39: { ink: "" },
-  49: { ground: "" },
+  49: { background: "" },
 };
 
-/** The channels that are strong give the hue; a grey has none. @param {number[]} channels red, green, blue */
+/** Returns the nearest ANSI hue, from the dominant channels; "" for a grey. @param {number[]} channels red, green, blue */
 function hueOf(channels) {
-  const [least, most] = [Math.min(...channels), Math.max(...channels)];
-  if (most - least <= most / 4) return "";
-  const strong = channels.map((value, index) => (value >= (least + most) / 2 ? 2 ** index : 0));
+  const [min, max] = [Math.min(...channels), Math.max(...channels)];
+  if (max - min <= max / 4) return "";
+  const strong = channels.map((value, index) => (value >= (min + max) / 2 ? 2 ** index : 0));
   return HUES[strong.reduce((sum, bit) => sum + bit, 0)] ?? "";
 }
 
@@ -48,13 +48,13 @@ function changed(before, sequence) {
     else if ([3, 4, 9, 10].includes(decade)) {
       const hue = code % 10 === 8 ? extended(codes) : HUES[code % 10];
       if (decade % 3 === 0) look.ink = hue && `ink-${hue}`;
-      else look.ground = hue && `on-${hue}`;
+      else look.background = hue && `on-${hue}`;
     }
   }
   return look;
 }
 
-/** A line in pieces of one look. It begins without one: the line before may be another task's. @param {string} line */
+/** Splits a line into styled pieces. Styles reset at each line, because tasks' lines interleave. @param {string} line */
 export function pieces(line) {
   /** @type {Piece[]} */
   const found = [];

@@ -1,5 +1,5 @@
-// The one element that writes its content itself: comparing 5,000 templates in each drawing would
-// take longer than adding the few lines that are new. All text goes into text nodes.
+// The log element. It updates the DOM directly, because diffing 5,000 templates on each render is
+// slower than appending the new lines. All text goes into text nodes.
 import { bytes, capital, visible } from "../parts/text.js";
 import { clockTime, dateTime } from "../parts/time.js";
 import { pieces } from "./ansi.js";
@@ -8,7 +8,7 @@ import { readable } from "./reader.js";
 /** @typedef {import("./lines.js").Kept} Kept */
 
 const TASK_INKS = ["blue", "magenta", "green", "yellow", "cyan", "violet"];
-/** So near the end counts as at the end. */
+/** A scroll position this close to the end counts as the end. */
 const NEAR_PX = 8;
 
 /** @param {number} hue */
@@ -22,7 +22,7 @@ function element(tag, classes, ...content) {
   return made;
 }
 
-/** The line's text in its colours, with what the search finds marked. @param {Kept} line @param {RegExp} [search] */
+/** Renders the line's text in its colours, with search matches highlighted. @param {Kept} line @param {RegExp} [search] */
 function coloured(line, search) {
   const found = search ? [...line.plain.matchAll(search)] : [];
   const edges = found.flatMap(({ index, 0: text }) => [index, index + text.length]);

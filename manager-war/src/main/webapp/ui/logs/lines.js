@@ -1,30 +1,30 @@
-// The lines that a page keeps, in the order of their times. Nodes send theirs independently, and a
-// stream that is resumed repeats some.
+// The buffered log lines, sorted by time. Nodes send their lines independently, and a resumed
+// stream repeats some.
 
 /** @typedef {import("./parse.js").Line} Line */
-/** `plain` is what a person reads. @typedef {Line & {name: string, hue: number, plain: string}} Kept */
+/** `plain` is the text without colour codes. @typedef {Line & {name: string, hue: number, plain: string}} Kept */
 
-export const MOST_LINES = 5000;
+export const MAX_LINES = 5000;
 
 export class Lines {
   /** @type {Kept[]} */ all = [];
   /** Whether lines were dropped to make room. */
   trimmed = false;
-  /** The time of each output's newest line, and how many had it. @type {Map<string, {time: string, count: number}>} */
+  /** For each task and stream: the newest timestamp, and the number of lines that have it. @type {Map<string, {time: string, count: number}>} */
   #newest = new Map();
-  /** The same when the stream was resumed; `count` runs down as they come again. @type {Map<string, {time: string, count: number}>} */
+  /** A copy of `#newest` from the last resume. `count` decreases as duplicates arrive. @type {Map<string, {time: string, count: number}>} */
   #repeated = new Map();
   #floor = "";
 
-  /** @param {number} most */
-  constructor(most) {
-    this.most = most;
+  /** @param {number} capacity */
+  constructor(capacity) {
+    this.capacity = capacity;
   }
 
   /** Begins a new stream. Returns the time from which it must send, or "" if no line has come. */
   resume() {
     this.#repeated = structuredClone(this.#newest);
-    // Each node has its own clock, so no later time is safe for all tasks.
+    // Resume from the oldest line: node clocks differ, so a later time could skip lines.
     return this.all.find((line) => !line.warning)?.time ?? "";
   }
 
@@ -44,10 +44,10 @@ export class Lines {
 
   /** Drops the oldest lines beyond the limit. A warning explains what is missing, so it stays. */
   trim() {
-    if (this.all.length <= this.most) return;
-    const dropped = this.all.splice(0, this.all.length - this.most);
+    if (this.all.length <= this.capacity) return;
+    const dropped = this.all.splice(0, this.all.length - this.capacity);
     this.#floor = this.all[0]?.time ?? "";
-    const warnings = this.most < MOST_LINES ? dropped.filter((line) => line.warning) : [];
+    const warnings = this.capacity < MAX_LINES ? dropped.filter((line) => line.warning) : [];
     this.all.unshift(...warnings);
     this.trimmed = true;
     for (const [output, { time }] of this.#newest)

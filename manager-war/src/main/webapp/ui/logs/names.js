@@ -1,9 +1,9 @@
-// A line has the id of its task. People know the task by its name and its colour.
+// Maps the task ids in log lines to task names and colours.
 import { readView } from "../api.js";
 
 const HUES = 6;
 const PAGE = 500;
-const MOST_PAGES = 40;
+const MAX_PAGES = 40;
 const SHORT_ID = 12;
 const BY_NUMBER = new Intl.Collator("en", { numeric: true });
 
@@ -12,7 +12,7 @@ export class TaskNames {
   /** A slot keeps its colour through all its tasks. @type {Map<string, number>} */ #hues =
     new Map();
   /** The names of the service's tasks, sorted. @type {string[]} */ all = [];
-  /** How many tasks it has, with those that have ended. */
+  /** The number of the service's tasks, including those that have ended. */
   total = 0;
 
   /** @param {string} service */
@@ -21,7 +21,7 @@ export class TaskNames {
   }
 
   /** @param {AbortSignal} signal @param {number} [pages] the newest tasks come first */
-  async load(signal, pages = MOST_PAGES) {
+  async load(signal, pages = MAX_PAGES) {
     for (let page = 1; page <= pages; page++) {
       const query = { service: this.service, state: "all", sort: "since", limit: PAGE, page };
       const { Rows, Window } = await readView("tasks", query, { signal });
@@ -36,7 +36,7 @@ export class TaskNames {
     this.all.forEach((name) => this.hue(name));
   }
 
-  /** Makes sure that these tasks have a name, if only their id. @param {string[]} ids @param {AbortSignal} signal */
+  /** Loads the names of unknown tasks. Falls back to the short id. @param {string[]} ids @param {AbortSignal} signal */
   async learn(ids, signal) {
     if (ids.every((id) => this.#byId.has(id))) return;
     await this.load(signal, 1);

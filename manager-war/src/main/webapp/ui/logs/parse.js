@@ -1,15 +1,15 @@
-// The bytes of Docker's log stream as lines. Memory is bounded, however long a line is.
+// Parses Docker's log stream into lines. Memory is bounded, however long a line is.
 import { lastDrawn } from "./terminal.js";
 
-/** So many characters of a line are kept. */
-const LONGEST = 2000;
+/** Longer lines are truncated to this many characters. */
+const MAX_CHARS = 2000;
 /** Time and details come before the text, and a character may take three bytes. */
-const KEPT_BYTES = 4096 + 3 * LONGEST;
+const KEPT_BYTES = 4096 + 3 * MAX_CHARS;
 const HEADER_BYTES = 8;
 const NEWLINE = 10;
 const PREFIX =
   /^(\d{4}-\d\d-\d\dT[\d:.]{18}Z) (?:\S*,)?com\.docker\.swarm\.task\.id=(\w+)(?:,\S*)? /;
-/** The manager writes these as lines of a task, because the docker command takes no others. */
+/** The manager sends warnings as a task's lines, because the docker CLI accepts no others. */
 const WARNING = /^warning: (incomplete logs: .*|.* no node yet(?=: docker service ps says why$))/;
 
 /**
@@ -23,29 +23,29 @@ export class LogParser {
   #length = 0;
   /** @type {number[]} */ #header = [];
   #stream = 1;
-  #owed = 0;
+  #remaining = 0;
   #decoder = new TextDecoder();
 
-  /** @param {boolean} framed false for a service with a terminal, whose lines just end */
+  /** @param {boolean} framed false for a service with a TTY, whose stream has no frame headers */
   constructor(framed) {
     this.framed = framed;
   }
 
-  /** The lines that these bytes complete. @param {Uint8Array} bytes */
+  /** Consumes bytes, and returns the lines that they complete. @param {Uint8Array} bytes */
   take(bytes) {
     /** @type {Line[]} */
     const lines = [];
     for (let at = 0; at < bytes.length;) {
-      if (this.framed && !this.#owed) {
+      if (this.framed && !this.#remaining) {
         this.#takeHeader(bytes[at++] ?? 0);
         continue;
       }
-      const end = this.framed ? at + this.#owed : bytes.indexOf(NEWLINE, at) + 1 || Infinity;
+      const end = this.framed ? at + this.#remaining : bytes.indexOf(NEWLINE, at) + 1 || Infinity;
       const part = bytes.subarray(at, end);
       const room = KEPT_BYTES - this.#length;
       if (room > 0) this.#head.set(part.subarray(0, room), this.#length);
       this.#length += part.length;
-      this.#owed = Math.max(0, this.#owed - part.length);
+      this.#remaining = Math.max(0, this.#remaining - part.length);
       at += part.length;
       const line = at === end && this.#line();
       if (line) lines.push(line);
@@ -57,7 +57,7 @@ export class LogParser {
   #takeHeader(byte) {
     if (this.#header.push(byte) < HEADER_BYTES) return;
     this.#stream = this.#header[0] ?? 1;
-    this.#owed = this.#header.slice(4).reduce((sum, part) => sum * 256 + part, 0);
+    this.#remaining = this.#header.slice(4).reduce((sum, part) => sum * 256 + part, 0);
     this.#header = [];
   }
 
@@ -71,7 +71,7 @@ export class LogParser {
     const written = all.slice(prefix.length).replace(/\r?\n$/, "");
     const whole = this.framed ? written : lastDrawn(written);
     const warning = (this.#stream === 2 || !this.framed) && WARNING.exec(whole)?.[1];
-    const text = (warning || whole).slice(0, LONGEST).replace(/\p{Surrogate}$/u, "");
+    const text = (warning || whole).slice(0, MAX_CHARS).replace(/\p{Surrogate}$/u, "");
     const cut = warning ? 0 : unread + new TextEncoder().encode(whole.slice(text.length)).length;
     return { time, task, stream: this.#stream, text, cut, warning: !!warning };
   }

@@ -3,22 +3,22 @@ import { asRefusal, open, url } from "../api.js";
 import { visible } from "../parts/text.js";
 import { signIn } from "../session.js";
 import { pieces } from "./ansi.js";
-import { Lines, MOST_LINES } from "./lines.js";
+import { Lines, MAX_LINES } from "./lines.js";
 import { TaskNames } from "./names.js";
 import { LogParser } from "./parse.js";
 
 const FIRST_LINES = 500;
-/** Docker's `tail` counts for each task. Many tasks share so many lines. */
+/** The total of lines to request. It is divided among tasks, since `tail` applies per task. */
 const SHARED_LINES = 50_000;
-/** So long the lines from before are expected, of which only the newest are kept. */
+/** How long the initial backlog may take to arrive. Only its newest lines are kept. */
 const BACKLOG_MS = 1000;
 const DRAW_MS = 150;
 const RETRY_MS = 1000;
 
-/** A tab stays a tab. @param {string} text */
+/** Makes control characters visible, except tabs. @param {string} text */
 export const readable = (text) => text.split("\t").map(visible).join("\t");
 
-/** As Docker takes a time. @param {string} time as a line has it */
+/** Converts a time to the Unix timestamp with nanoseconds that Docker's API takes. @param {string} time a log line's timestamp */
 const unix = (time) => `${Date.parse(`${time.slice(0, 19)}Z`) / 1000}${time.slice(19, -1)}`;
 
 /**
@@ -28,9 +28,9 @@ const unix = (time) => `${Date.parse(`${time.slice(0, 19)}Z`) / 1000}${time.slic
 
 export class LogReader {
   /** @type {"opening" | "open" | "retrying" | "complete" | "incomplete"} */ state = "opening";
-  /** Why the manager refuses; it is asked again unless the request is wrong. @type {import("../api.js").Refusal | undefined} */
+  /** The manager's last error. The request is retried unless the status is 400, 403 or 404. @type {import("../api.js").Refusal | undefined} */
   error;
-  /** Set while nobody looks, or the manager does not answer. */
+  /** Set while the tab is hidden, or the manager does not answer. */
   #held = false;
   #closed = false;
   #stream = new AbortController();
@@ -41,11 +41,11 @@ export class LogReader {
     this.wanted = wanted;
     this.changed = changed;
     this.names = names;
-    this.lines = new Lines(wanted.since ? MOST_LINES : FIRST_LINES);
+    this.lines = new Lines(wanted.since ? MAX_LINES : FIRST_LINES);
     this.#run();
   }
 
-  /** A log has no heartbeat, so the page says when its connection is useless. @param {boolean} held */
+  /** Suspends or resumes reading. The page decides, because a log stream has no heartbeat. @param {boolean} held */
   hold(held) {
     this.#held = held;
     if (held) this.#stream.abort();
@@ -84,7 +84,7 @@ export class LogReader {
     const body = response.body?.getReader();
     this.error = undefined;
     setTimeout(() => {
-      this.lines.most = MOST_LINES;
+      this.lines.capacity = MAX_LINES;
       if (!signal.aborted && !this.state.endsWith("complete")) this.state = "open";
       this.#draw();
     }, BACKLOG_MS);
@@ -97,7 +97,7 @@ export class LogReader {
       lines.forEach((line) => this.#take(line));
       this.lines.trim();
       this.#draw();
-      // The API has no end for a service's log, so all that came later is read, too.
+      // Service logs have no `until` parameter, so later lines arrive too and need a limit.
       if (this.wanted.until && (read += lines.length) > SHARED_LINES) {
         this.state = "incomplete";
         return this.close();
@@ -117,7 +117,7 @@ export class LogReader {
       details: true,
       follow: !until,
       since: resumed ? unix(resumed) : Math.floor(since / 1000) || undefined,
-      tail: until ? "all" : resumed ? MOST_LINES : Math.min(this.lines.most, share),
+      tail: until ? "all" : resumed ? MAX_LINES : Math.min(this.lines.capacity, share),
     });
   }
 

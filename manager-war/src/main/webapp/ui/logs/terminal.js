@@ -1,4 +1,4 @@
-// A program with a terminal draws: it moves the cursor, and writes a progress bar over itself.
+// Cleans up TTY output, which moves the cursor and overwrites lines, as progress bars do.
 
 const [BELL, ESC] = [7, 27].map((code) => String.fromCharCode(code));
 /** Titles and links, character sets and modes, and all control sequences but colours. */
@@ -9,7 +9,7 @@ const COMMAND = new RegExp(
 const TO_LINE_START = new RegExp(`\r|${ESC}\\[[01]?G`);
 const COLOUR = new RegExp(`${ESC}\\[[\\d;]*m`, "g");
 
-/** What was last drawn on the line, with its colours. @param {string} line */
+/** Returns the line's final content, with its colour codes. @param {string} line */
 export function lastDrawn(line) {
   const drawings = line.split(TO_LINE_START).map((drawing) => drawing.replace(COMMAND, ""));
   const kept = [];

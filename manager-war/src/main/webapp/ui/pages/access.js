@@ -18,7 +18,7 @@ import { onLoopback, session } from "../session.js";
 const SESSIONS = "/waggle/v1/console/sessions";
 const CLIENTS = "/waggle/v1/clients";
 
-/** A list as the source of a table. @template R @param {import("../live.js").Source<R[]>} list */
+/** Adapts a list response to the source that `table` takes. @template R @param {import("../live.js").Source<R[]>} list */
 const rows = ({ data, error }) => ({ data: data && { Rows: data }, error });
 
 /** @param {string} iso */
@@ -195,7 +195,7 @@ const CLIENT_COLUMNS = [
   },
 ];
 
-/** A certificate outlasts every session, so the console makes none. */
+/** Lists remote clients. The console cannot add one: its certificate would outlive the session. */
 export function clients() {
   const source = rows(read(CLIENTS));
   const add = "waggle client add NAME";

@@ -12,7 +12,7 @@ const FORMATS = [
   ["json", "JSON"],
 ];
 
-/** Comments and keys step back, so that the values stand out. @param {string} content */
+/** Renders the text with comments and keys dimmed, so that the values stand out. @param {string} content */
 function listing(content) {
   const lines = content
     .trimEnd()
@@ -27,7 +27,7 @@ function listing(content) {
 
 /** @param {import("../types.js").Answer<"GET", "/services/{id}">} service */
 function asCompose({ ID, Version, Spec }) {
-  // The manager ignores the version. It makes the page read again after a change, and only then.
+  // The manager ignores `version`. It changes the URL, so that each new spec is read once.
   const source = read(
     `/waggle/v1/services/${ID}/compose`,
     { version: String(Version.Index) },

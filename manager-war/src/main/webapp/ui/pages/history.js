@@ -1,4 +1,4 @@
-// Who changed what, and when. The manager words each event and puts its tasks beneath it.
+// The history page. The manager supplies each event's text and groups its tasks beneath it.
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
 import { button, choice, filterBox, pageHead } from "../parts/controls.js";
@@ -51,7 +51,7 @@ const event = ({ Type, Text, Trouble, Tasks }) =>
     <div><span class="history-text">${text(Text)}</span> ${Tasks ? folded(Tasks) : nothing}</div>
   </div>`;
 
-/** The cursor is the address's `page`, so a new filter begins at the newest row. @param {Route} route @param {string} [next] */
+/** The cursor is the URL's `page` parameter, so a new filter starts at the newest row. @param {Route} route @param {string} [next] */
 function pager({ query }, next) {
   const link = (/** @type {string} */ label, /** @type {string | undefined} */ page) =>
     html`<a class="button quiet" href=${hrefWith({ page })}
@@ -87,7 +87,7 @@ function nothingFound({ page, id, tab, query }, more) {
   return { icon: "search", title: "Nothing matches", text: "No row passes this filter.", action };
 }
 
-/** @param {Route} route @param {string[]} types @param {string[]} place where "then" leads @param {string} [service] */
+/** @param {Route} route @param {string[]} types @param {string[]} place the page that "Show the swarm then" opens @param {string} [service] */
 function list(route, types, place, service) {
   const { text: words, by, type, page, at } = route.query;
   const query = {
@@ -100,7 +100,7 @@ function list(route, types, place, service) {
     cursor: page,
     until: at,
   };
-  // With `fold` the rows are stories.
+  // With `fold`, each row is an event together with its tasks.
   const source = /** @type {import("../live.js").Source<Stories>} */ (
     read("/waggle/v1/history", query, { everyMs: page || at ? 0 : 2000 })
   );

@@ -1,4 +1,4 @@
-// The last lines of a service's failed task. They come from the log's own route, with its rights.
+// The last log lines of a failed task. They come from the log route, so its permissions apply.
 import { asRefusal, open, url } from "../api.js";
 import { html, nothing } from "../lit.js";
 import { pieces } from "../logs/ansi.js";
@@ -13,7 +13,7 @@ const TIMEOUT_MS = 10_000;
 const RETRY_MS = 5000;
 
 /**
- * `again` is when to ask again for the same task.
+ * `again` is the time at which to request the same task's log again.
  * @typedef {{lines: string[], note: string, again: number}} Tail
  * @type {Tail & {service: string, task: import("../types.js").Ref} | undefined}
  */
@@ -57,7 +57,7 @@ export function lastLines({ ID, Name }, task) {
       redraw();
     });
   }
-  // The lines of the failure before stay until the next have come, so that nothing flickers.
+  // Keep the previous failure's lines until the new ones arrive, to avoid flicker.
   const own = shown?.service === ID ? shown : undefined;
   return html`<section id="last-lines" class="card stack" aria-label="Last lines">
     <h2>Last lines of ${text((own?.task ?? task).Name)} before it failed</h2>

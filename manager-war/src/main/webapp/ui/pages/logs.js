@@ -2,7 +2,7 @@
 import { html, nothing } from "../lit.js";
 import { connection } from "../live.js";
 import { taskInk } from "../logs/element.js";
-import { MOST_LINES } from "../logs/lines.js";
+import { MAX_LINES } from "../logs/lines.js";
 import { LogReader } from "../logs/reader.js";
 import { button, choice, filterBox } from "../parts/controls.js";
 import { save } from "../parts/files.js";
@@ -14,8 +14,8 @@ import { setQuery } from "../router.js";
 
 /** @typedef {import("../logs/lines.js").Kept} Kept */
 
-/** More tasks than this are chosen from a list. */
-const MOST_CHIPS = 12;
+/** With more tasks than this, a drop-down replaces the chips. */
+const MAX_CHIPS = 12;
 const HIDDEN_MS = 10_000;
 /** @type {Record<string, number | undefined>} */
 const RANGES_MS = { "5m": 300_000, "1h": 3_600_000, "24h": 86_400_000 };
@@ -31,21 +31,22 @@ const BEFORE = [
   ["24h", "24 hours before"],
 ];
 
-/** `lines` stand still during a pause. @type {{key: string, reader: LogReader, lines: Kept[]} | undefined} */
+/** The open log. `lines` is not updated while paused. @type {{key: string, reader: LogReader, lines: Kept[]} | undefined} */
 let shown;
 let following = true;
-let unseen = false;
-let hiding = 0;
+let tabHidden = false;
+let hideTimer = 0;
 
-// A browser has six connections to a server for all its tabs.
+// A hidden tab closes its stream: a browser allows six connections per server across all tabs.
 document.addEventListener("visibilitychange", () => {
-  clearTimeout(hiding);
-  unseen = false;
-  if (document.hidden) hiding = setTimeout(() => shown?.reader.hold((unseen = true)), HIDDEN_MS);
+  clearTimeout(hideTimer);
+  tabHidden = false;
+  if (document.hidden)
+    hideTimer = setTimeout(() => shown?.reader.hold((tabHidden = true)), HIDDEN_MS);
   else redraw();
 });
 
-addEventListener("pagehide", () => shown?.reader.hold((unseen = true)));
+addEventListener("pagehide", () => shown?.reader.hold((tabHidden = true)));
 
 function close() {
   shown?.reader.close();
@@ -72,7 +73,7 @@ function opened({ task = "", since, at }, service) {
     following = true;
   }
   const { reader } = shown;
-  reader.hold(unseen || !!connection.lostAt);
+  reader.hold(tabHidden || !!connection.lostAt);
   if (!connection.paused || !shown.lines.length || reader.state === "opening")
     shown.lines = [...reader.lines.all];
   return shown;
@@ -128,7 +129,7 @@ function status({ state, error, lines }, matching, all) {
   if (error) return `${amount}. ${visible(error.message)}`;
   if (state === "retrying") return `${amount}. Reconnecting.`;
   if (state === "incomplete") return `${amount}. Some may be missing: too much was logged since.`;
-  return lines.trimmed && all >= MOST_LINES ? `${amount}, the newest` : amount;
+  return lines.trimmed && all >= MAX_LINES ? `${amount}, the newest` : amount;
 }
 
 /** @param {LogReader} reader @param {number} all */
@@ -162,7 +163,7 @@ export function logsTab({ query }, service) {
   const look = { quiet: true, iconOnly: true, off: matching.length ? "" : "There are no lines." };
   return html`<div class="toolbar">
       ${filterBox("Search the log")} ${choice("Since", "since", query.at ? BEFORE : UNTIL_NOW)}
-      ${all.length > MOST_CHIPS ? choice("Task", "task", [["", "All tasks"], ...all.slice(0, 500).map((name) => [name, name])]) : nothing}
+      ${all.length > MAX_CHIPS ? choice("Task", "task", [["", "All tasks"], ...all.slice(0, 500).map((name) => [name, name])]) : nothing}
       <div class="log-tools">
         <label
           ><input
@@ -177,7 +178,7 @@ export function logsTab({ query }, service) {
     </div>
     <div class="log-box">
       <div class="log-head">
-        ${all.length > MOST_CHIPS ? nothing : chips(reader)}
+        ${all.length > MAX_CHIPS ? nothing : chips(reader)}
         <p id="log-status" class="muted small">${status(reader, matching.length, lines.length)}</p>
       </div>
       <waggle-log

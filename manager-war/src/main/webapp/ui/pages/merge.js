@@ -1,6 +1,6 @@
-// Joins an edit of a spec with what others have changed since it began.
+// A three-way merge of an edited spec with concurrent changes.
 
-/** The lists whose entries have names. Any other is one value. @type {Map<unknown, (entry: any) => string>} */
+/** Lists that are merged entry by entry, by name. Any other list counts as one value. @type {Map<unknown, (entry: any) => string>} */
 const NAMED = new Map([
   ["Env", (/** @type {any} */ entry) => `the variable ${String(entry).split("=")[0]}`],
   ["Constraints", (entry) => `the constraint on ${String(entry).split(/\s*[=!]=/)[0]}`],

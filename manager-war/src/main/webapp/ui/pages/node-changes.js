@@ -1,4 +1,4 @@
-// What can be done to a node, and asked about one.
+// The dialogs for nodes: drain, activate, what-if and add.
 import { asRefusal, request } from "../api.js";
 import { html } from "../lit.js";
 import { command } from "../parts/command.js";

@@ -1,4 +1,4 @@
-// Is the swarm well, what is wrong now and why, and where does what run.
+// The overview page: the swarm's health, its current problems, and the services on each node.
 import { html, nothing, repeat } from "../lit.js";
 import { view } from "../live.js";
 import { choice } from "../parts/controls.js";
@@ -91,7 +91,7 @@ function chip({ Name, Count, Health, Chosen = false }) {
 /** @param {Overview["Rows"][0]} node @param {import("../usage/source.js").Reading} used */
 function box(node, used) {
   const { Name, Health, Role, State, Tasks, Chips, MoreChips } = node;
-  // The manager puts the chosen service first, which would move it away under the pointer.
+  // Sort by name: the manager lists the selected service first, so a click would move its chip.
   const byName = Chips.toSorted((a, b) => a.Name.localeCompare(b.Name));
   return html`<li class="node card">
     <div class="node-head">

@@ -1,4 +1,4 @@
-// What can be done to a secret or a config.
+// The dialogs that create, replace and remove secrets and configs.
 import { asRefusal, request } from "../api.js";
 import { html } from "../lit.js";
 import { command } from "../parts/command.js";
@@ -60,7 +60,7 @@ export async function replace(kind, { ID, Name }) {
   }
   // A text area would change every carriage return, also in the lines that nobody touched.
   const editable = stored !== undefined && !stored.includes("\r");
-  // An edit is of one content, so it names the id: it must not overwrite a newer one.
+  // A config is addressed by id, so that an edit cannot overwrite a newer replacement.
   const Path = `/waggle/v1/${kind}s/${secret ? encodeURIComponent(Name) : ID}/replace`;
   planDialog({
     title: `Replace ${Name}`,

@@ -1,4 +1,4 @@
-// Secrets and configs: who uses which. Only a config has a page, with its text, for administrators.
+// The lists of secrets and configs. Only a config has a detail page, which shows its text.
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
 import { action, choice, filterBox, notice, pageHead } from "../parts/controls.js";
@@ -18,14 +18,14 @@ import { create, remove, replace } from "./payload-changes.js";
 const role = "administrator";
 const STACK_LABEL = "com.docker.stack.namespace";
 
-/** No spec names a registry secret, so it can go while it is used. @param {Payload} row */
-const inUse = ({ UsedBy, Text, Labels }) =>
+/** Returns why removal is blocked, or "". A registry secret is in no spec, so it can be removed. @param {Payload} row */
+const whyNoRemove = ({ UsedBy, Text, Labels }) =>
   UsedBy.Total && !Labels.includes("dev.waggle.registry")
     ? `${Text}. Take it out of each first.`
     : "";
 
 /** @param {Payload} row */
-const driven = ({ Driver }) =>
+const whyNoReplace = ({ Driver }) =>
   Driver ? "A driver has its value. Change it there, then restart the services that use it." : "";
 
 /** @param {Payload} row */
@@ -60,8 +60,8 @@ function columns(kind) {
       actions: true,
       size: "m",
       cell: (row) =>
-        html`${action("Replace", () => replace(kind, row), { role, quiet: true, of: row.Name, off: driven(row) })}
-        ${action("Remove", () => remove(kind, row), { role, quiet: true, of: row.Name, off: inUse(row) })}`,
+        html`${action("Replace", () => replace(kind, row), { role, quiet: true, of: row.Name, off: whyNoReplace(row) })}
+        ${action("Remove", () => remove(kind, row), { role, quiet: true, of: row.Name, off: whyNoRemove(row) })}`,
     },
   ];
   return all.filter(
@@ -117,10 +117,10 @@ function configPage({ id, query }) {
   const buttons =
     row &&
     html`<div class="row">
-      ${action("Remove", () => remove("config", row), { role, icon: "trash-2", off: inUse(row) })}
+      ${action("Remove", () => remove("config", row), { role, icon: "trash-2", off: whyNoRemove(row) })}
       ${action("Replace", () => replace("config", row), { role, icon: "pencil", primary: true })}
     </div>`;
-  // Bytes never change under an id, so they are read once.
+  // A config is immutable, so it is read once.
   const stored = () => read(`/configs/${encodeURIComponent(row?.ID ?? id)}`, {}, { everyMs: 0 });
   return html`${objectHead("configs", "Configs", id, buttons)}
   ${

@@ -1,4 +1,4 @@
-// What a service's policies have done and do next. The manager words it, so any policy fits.
+// The card for a service's policy. The manager supplies the text, so this suits any policy.
 import { html, nothing } from "../lit.js";
 import { mark } from "../parts/mark.js";
 import { capital, text } from "../parts/text.js";

@@ -1,4 +1,4 @@
-// What can be done to a service, each as a plan. Only the field that changes is sent.
+// The dialogs that change a service. Each shows a plan, and sends only the changed field.
 import { Invalid } from "../parts/form.js";
 import { planDialog } from "../parts/plan.js";
 import { go } from "../router.js";
@@ -50,7 +50,7 @@ export function update(service) {
   });
 }
 
-/** A forced update begins a run of a job. @param {Service} service */
+/** For a job, a forced update starts a new run instead of restarting tasks. @param {Service} service */
 export const isJob = ({ Mode }) => Mode.endsWith("-job");
 
 /** @param {Service} service */

@@ -30,7 +30,7 @@ function fields(networks) {
 }
 
 async function create() {
-  // Without the list the form is still of use, and the plan says why the manager is silent.
+  // The form works without the network list, and the plan will show the manager's error.
   const { Rows } = await readView("networks", { limit: 500 }).catch(() => ({
     Rows: [],
   }));

@@ -43,7 +43,7 @@ async function change({ ID, Name }, form) {
     wide: true,
     intro: stack && undoneBy(stack),
     fields,
-    // A refusal for a field that only a new service has stands on top.
+    // An error for a field that this form lacks is shown at the top instead.
     fieldOf: (message) => fields.find(({ name }) => name === form.fieldOf(message))?.name,
     requests: async (values) => {
       const { Spec, Version } = await inspect(ID);

@@ -20,7 +20,7 @@ const resource = (name, label, path, flag) => ({
   width: "quarter",
 });
 
-/** What creating and editing share. @type {Part[]} */
+/** The fields that the create and edit forms share. @type {Part[]} */
 const PARTS = [
   {
     name: "Image",
@@ -76,7 +76,7 @@ const PARTS = [
   },
 ];
 
-/** Docker's messages name no field. The first that fits counts: later words may be a user's. @type {[RegExp, string][]} */
+/** Maps Docker's errors to fields. The first match wins, since later words may be user input. @type {[RegExp, string][]} */
 const MESSAGES = [
   [/^name /, "Name"],
   [/^(ContainerSpec: .*(image|repository)|invalid reference)/, "Image"],
@@ -114,7 +114,7 @@ export function fieldsOf(spec) {
 }
 
 /**
- * The newest spec with what was changed in the form of `base`, and nothing else.
+ * Applies to `newest` only the fields that the user changed in the form built from `base`.
  * @param {Spec} base @param {Values} values @param {Spec} newest @returns {Spec}
  */
 export function edited(base, values, newest = base) {
@@ -134,7 +134,7 @@ export function edited(base, values, newest = base) {
       throw new Invalid(name, error.message);
     }
   }, newest);
-  // `docker stack deploy` takes the image to be the file's while this label says so.
+  // `docker stack deploy` compares the file's image with this label, so update it too.
   const label = "com.docker.stack.image";
   const image = next.TaskTemplate?.ContainerSpec?.Image;
   return next.Labels?.[label] && image !== newest.TaskTemplate?.ContainerSpec?.Image
@@ -174,7 +174,7 @@ export function specOf(values) {
   return edited(spec, values);
 }
 
-/** docker cannot name a port. @param {import("./spec-text.js").Port} port */
+/** Formats a port for --publish, which has no syntax for a port's name. @param {import("./spec-text.js").Port} port */
 function published(port) {
   if (port.PublishMode !== "host") return PORTS.show([{ ...port, Name: "" }]);
   const outside = port.PublishedPort ? `published=${port.PublishedPort},` : "";
@@ -193,7 +193,7 @@ function flagValues({ notation }, typed = "") {
   }
 }
 
-/** Also of a form that is half filled in. @param {Values} values */
+/** Returns the equivalent `docker service create` command, even for an incomplete form. @param {Values} values */
 export function commandOf(values) {
   const { Name, Image, Command = "", Replicas, Network } = values;
   const flags = [

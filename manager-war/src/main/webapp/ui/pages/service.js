@@ -1,4 +1,4 @@
-// One service: how it is, what can be done to it, and its tabs.
+// The page of one service: its status, actions and tabs.
 import { html, keyed, nothing } from "../lit.js";
 import { view } from "../live.js";
 import { action, pageHead } from "../parts/controls.js";
@@ -27,7 +27,7 @@ import { tasksTab } from "./tasks.js";
 /** @typedef {import("../types.js").Service} Service */
 
 /**
- * The tabs after that of the tasks.
+ * The tabs that follow the Tasks tab.
  * @type {{path: string, title: string, role?: import("../session.js").Role,
  *   draw: (route: import("../router.js").Route, service: Service) => unknown}[]}
  */
@@ -38,7 +38,7 @@ const TABS = [
   { path: "definition", title: "Definition", role: "administrator", draw: definitionTab },
 ];
 
-/** The buttons keep their places: one that does not apply is off, not absent. @param {Service} service */
+/** A button that does not apply is disabled, not hidden, so that the others do not move. @param {Service} service */
 function actions(service) {
   const role = "operator";
   const fixed =

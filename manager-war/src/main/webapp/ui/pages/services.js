@@ -1,4 +1,4 @@
-// All services, each with what keeps it from running as wanted.
+// The list of services, each with its status or problem.
 import { html, nothing } from "../lit.js";
 import { view } from "../live.js";
 import { action, choice, filterBox, pageHead } from "../parts/controls.js";

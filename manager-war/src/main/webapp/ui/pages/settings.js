@@ -1,4 +1,4 @@
-// What belongs to the swarm as a whole: its settings, its managers' versions, and who has access.
+// The settings page: swarm settings, the managers' versions, and access.
 import { request } from "../api.js";
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
@@ -30,7 +30,7 @@ const setting = (title, about, content) =>
     <div class="stack">${content}</div>
   </section>`;
 
-/** Exact, unlike an age. @param {number} seconds */
+/** Formats a duration exactly, in the largest unit that divides it. @param {number} seconds */
 const period = (seconds) =>
   seconds % 60
     ? count(seconds, "second")

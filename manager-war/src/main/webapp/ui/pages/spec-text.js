@@ -1,8 +1,8 @@
-// Parts of a spec as the text of a field, and back.
+// Converts parts of a spec to and from the text of form fields.
 import { visible } from "../parts/text.js";
 
 /**
- * `read` throws what the person should do. `before` is the value that was shown.
+ * `read` throws an error with advice for the user. `before` is the value that was shown.
  * @template T
  * @typedef {{show: (value?: T) => string, read: (typed: string, before?: T) => T | undefined}} Notation
  */
@@ -13,7 +13,7 @@ function refuse(advice) {
   throw new Error(advice);
 }
 
-/** A line that a field would change or hide is shown as a JSON string. @param {string} line */
+/** Quotes a line as a JSON string if an input would alter or hide some of its characters. @param {string} line */
 function escaped(line) {
   if (/^[^"]/.test(line) && line === visible(line).trim()) return line;
   const code = (/** @type {string} */ one) => one.charCodeAt(0).toString(16).padStart(4, "0");
@@ -32,9 +32,9 @@ function unescaped(line) {
 }
 
 /**
- * A list, one entry a line. A line that was not touched is not parsed: it stands for its entry.
+ * The notation of a list, one entry per line. An unchanged line keeps its original entry.
  * @template T @param {(entry: T) => string} show @param {(line: string) => T} read
- * @param {(entry: T) => string} [nameOf] what a new line must not share with another
+ * @param {(entry: T) => string} [nameOf] the key that must be unique for a new line
  * @returns {Notation<T[]>}
  */
 const lines = (show, read, nameOf) => ({
@@ -80,15 +80,18 @@ const PAIRS = lines(
   ([name]) => name,
 );
 
-/** These tie a service to its stack, so they are kept and not shown. @param {[string, string]} label */
-const isStacks = ([name]) => name.startsWith("com.docker.stack.");
+/** These labels tie a service to its stack, so they are kept and not shown. @param {[string, string]} label */
+const isStackLabel = ([name]) => name.startsWith("com.docker.stack.");
 
 /** @type {Notation<Record<string, string>>} */
 export const LABELS = {
-  show: (labels = {}) => PAIRS.show(Object.entries(labels).filter((label) => !isStacks(label))),
+  show: (labels = {}) => PAIRS.show(Object.entries(labels).filter((label) => !isStackLabel(label))),
   read(typed, labels = {}) {
     const before = Object.entries(labels);
-    return Object.fromEntries([...before.filter(isStacks), ...(PAIRS.read(typed, before) ?? [])]);
+    return Object.fromEntries([
+      ...before.filter(isStackLabel),
+      ...(PAIRS.read(typed, before) ?? []),
+    ]);
   },
 };
 
@@ -124,11 +127,11 @@ function portOf(line) {
 
 export const PORTS = lines(portLine, portOf);
 
-/** Nothing and 0 both mean "not set". @param {number} value @param {number} least @param {string} advice */
-function amount(value, least, advice) {
+/** Rounds and validates a resource amount. An empty field and 0 both mean "not set". @param {number} value @param {number} min @param {string} advice */
+function amount(value, min, advice) {
   if (value === 0) return undefined;
   const whole = Math.round(value);
-  return whole >= least && Number.isSafeInteger(whole) ? whole : refuse(advice);
+  return whole >= min && Number.isSafeInteger(whole) ? whole : refuse(advice);
 }
 
 /** @type {Notation<number>} */

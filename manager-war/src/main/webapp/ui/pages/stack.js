@@ -1,4 +1,4 @@
-// One stack: its rollout, what others have changed since, and its revisions.
+// The page of one stack: its rollout, drift and revisions.
 import { html, nothing } from "../lit.js";
 import { read, view } from "../live.js";
 import { action, button, notice } from "../parts/controls.js";
@@ -23,7 +23,7 @@ const WORDS = { converged: "Converged", progressing: "In progress", failed: "Fai
 /** @param {Status["State"]} state */
 const rollout = (state) => mark(TONES[state], WORDS[state]);
 
-/** Links to the lists of what it has. @param {Stack} stack */
+/** Renders links to the stack's services, networks, secrets and configs. @param {Stack} stack */
 export function resources({ ID, Services, Networks, Secrets, Configs }) {
   return Object.entries({ service: Services, network: Networks, secret: Secrets, config: Configs })
     .filter(([, { Total }]) => Total)

@@ -1,4 +1,4 @@
-// Stacks: whatever carries the label that `docker stack deploy` sets.
+// The list of stacks, which are identified by the label that `docker stack deploy` sets.
 import { html } from "../lit.js";
 import { view } from "../live.js";
 import { action, filterBox, pageHead } from "../parts/controls.js";
@@ -53,7 +53,7 @@ const COLUMNS = [
   },
 ];
 
-/** What is most likely in no compose file any more. @param {Stack} stack */
+/** Lists the objects that no service uses. They have probably left the Compose file. @param {Stack} stack */
 function unused({ Unused: { Total, Names } }) {
   const more = Total > Names.length ? ` and ${number(Total - Names.length)} more` : "";
   return Total

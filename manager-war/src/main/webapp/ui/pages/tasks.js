@@ -1,4 +1,4 @@
-// A service's tasks, one row for each slot. Beside them: why some wait, and what the service is.
+// The Tasks tab: a row for each slot, beside the diagnosis and the service's details.
 import { html, nothing } from "../lit.js";
 import { view } from "../live.js";
 import { action, choice, filterBox } from "../parts/controls.js";
@@ -21,7 +21,7 @@ import { policy } from "./policies.js";
 /** @param {string} state */
 const stateName = (state) => capital(state === "waiting" ? "pending" : state);
 
-/** A row stands for a slot, so it stays when a new task fills the slot. @type {WeakMap<Task, string>} */
+/** Row keys. They are based on the slot, so a row survives when its task is replaced. @type {WeakMap<Task, string>} */
 const keys = new WeakMap();
 
 /** @param {Task} task */
@@ -58,7 +58,7 @@ function toggle(task) {
   </button>`;
 }
 
-/** The whole reason, and every try of the slot that the managers still have. @param {Task} task */
+/** Renders an expanded row: the full reason, and the slot's task history. @param {Task} task */
 function tries(task) {
   if (key(task) !== unfolded) return undefined;
   const slot = task.Slot ? { slot: String(task.Slot) } : { node: task.Node };
@@ -82,7 +82,7 @@ function tries(task) {
   </div>`;
 }
 
-/** @param {string} image the service's: a task names its own only where that differs @returns {import("../parts/table.js").Column<Task>[]} */
+/** @param {string} image the service's image; a task's image is shown only if it differs @returns {import("../parts/table.js").Column<Task>[]} */
 const columns = (image) => [
   {
     title: "Slot",

@@ -21,7 +21,7 @@ async function copy(line) {
   }, 2000);
 }
 
-/** One word for a shell, whatever it holds. @param {string} word */
+/** Quotes any text as one shell word. @param {string} word */
 export const quoted = (word) =>
   /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 

@@ -8,14 +8,14 @@ import { visible } from "./text.js";
 import { toast } from "./toast.js";
 
 /**
- * `of` names the object, for those who hear a button without its row; `name` is the whole such
- * name. With `iconOnly` the label is only heard. `off` says why the button does nothing now.
+ * For screen readers, `of` is appended to the label and `name` replaces it. With `iconOnly` the
+ * label is not displayed. `off` disables the button and gives the reason.
  * @typedef {{role?: import("../session.js").Role, icon?: import("./icons.js").IconName,
  *   primary?: boolean, danger?: boolean, quiet?: boolean, iconOnly?: boolean, of?: string,
  *   name?: string, off?: string}} Look
  */
 
-/** A button that is off keeps the focus and says why. @param {string} label @param {() => unknown} press @param {Look} [look] */
+/** Renders a button. A disabled one stays focusable, and shows its reason when pressed. @param {string} label @param {() => unknown} press @param {Look} [look] */
 export function button(label, press, look = {}) {
   if (!may(look.role) && look.role) return nothing;
   const kinds = /** @type {const} */ (["primary", "danger", "quiet"]).filter((kind) => look[kind]);
@@ -32,7 +32,7 @@ export function button(label, press, look = {}) {
   </button>`;
 }
 
-/** A button that needs a leader, and the present. @param {string} label @param {() => unknown} press @param {Look} [look] */
+/** Renders a button that is disabled without a leader or a connection, and in a past view. @param {string} label @param {() => unknown} press @param {Look} [look] */
 export const action = (label, press, look = {}) =>
   button(label, press, { ...look, off: whyOff() || look.off });
 
@@ -45,7 +45,7 @@ export const pageHead = (title, actions) =>
 
 let typing = 0;
 
-/** A text that narrows a list, kept in the address. @param {string} label */
+/** Renders a filter input whose value is kept in the URL. @param {string} label */
 export function filterBox(label, key = "q") {
   const { page } = route();
   const typed = (/** @type {{target: HTMLInputElement}} */ { target }) => {
@@ -70,7 +70,7 @@ export function filterBox(label, key = "q") {
   </div>`;
 }
 
-/** One of a few values, kept in the address. @param {string} label @param {string} key @param {string[][]} options each a value and its text */
+/** Renders a drop-down whose value is kept in the URL. @param {string} label @param {string} key @param {string[][]} options each a value and its text */
 export function choice(label, key, options) {
   const chosen = route().query[key] ?? "";
   const all =

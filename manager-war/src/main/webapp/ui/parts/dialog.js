@@ -1,4 +1,4 @@
-// One native modal dialog at a time. The browser keeps the focus in it and gives it back.
+// One native modal dialog at a time. The browser traps and restores the focus.
 import { html, keyed, nothing } from "../lit.js";
 import { refresh } from "../live.js";
 import { redraw, redrawAndFocus } from "../redraw.js";
@@ -6,7 +6,7 @@ import { button } from "./controls.js";
 import { errorSummary, field, refusalOf, requireFilled, valuesOf } from "./form.js";
 import { text, titled } from "./text.js";
 
-/** A `bare` dialog draws its own body and foot. @typedef {{title: string, draw: () => unknown, wide?: boolean, bare?: boolean, closed?: () => void}} Dialog */
+/** A `bare` dialog renders its own body and footer. @typedef {{title: string, draw: () => unknown, wide?: boolean, bare?: boolean, closed?: () => void}} Dialog */
 
 /** @type {Dialog | undefined} */
 let current;
@@ -52,7 +52,7 @@ export function dialog() {
   );
 }
 
-/** Opens what was just drawn, with the focus on its first field, or else on its title: a second Enter must not confirm. */
+/** Opens new dialogs. Focuses the first field or the title, so a second Enter cannot confirm. */
 export function showDialogs() {
   for (const element of document.querySelectorAll("dialog")) {
     if (element.open) continue;
@@ -64,7 +64,7 @@ export function showDialogs() {
   }
 }
 
-/** The foot of a form. @param {string} label @param {{off?: boolean, danger?: boolean, press?: (event: Event) => void}} look */
+/** Renders a form's footer. @param {string} label @param {{off?: boolean, danger?: boolean, press?: (event: Event) => void}} look */
 export function confirmOrCancel(label, { off, danger, press }) {
   return html`<div class="dialog-foot">
     ${button("Cancel", closeDialog)}

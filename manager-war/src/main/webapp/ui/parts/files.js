@@ -1,4 +1,4 @@
-// Bytes between the API, which has them in base64, and the person's keyboard and disk.
+// Base64 conversion for the API, and file downloads.
 
 /** @param {Uint8Array} bytes */
 export const base64Of = (bytes) =>

@@ -1,4 +1,4 @@
-// A plan as the managers made it: what happens in a few sentences, then fields, nodes and services.
+// Renders a manager's plan: a summary, then the changes to fields, nodes and services.
 import { html, nothing } from "../lit.js";
 import { command, quoted } from "./command.js";
 import { notice } from "./controls.js";
@@ -20,7 +20,7 @@ export const more = (total, shown) =>
     ? html`<p class="muted small">and ${number(total - shown.length)} more</p>`
     : nothing;
 
-/** A resource in the unit in which it is typed. @param {string} field @param {string} [value] */
+/** Formats a resource value in the unit that users type. @param {string} field @param {string} [value] */
 function withUnit(field, value) {
   if (value === undefined) return "not set";
   if (field.endsWith(".MemoryBytes")) return bytes(Number(value));
@@ -92,7 +92,7 @@ function shifts(title, rows, total) {
 }
 
 /**
- * @param {Plan} plan @param {boolean} current whether it is the plan of what is typed now
+ * @param {Plan} plan @param {boolean} current whether the plan matches the current input
  * @param {unknown} [rows] shown in place of its changes
  */
 export function forecast(plan, current, rows) {

@@ -1,4 +1,4 @@
-// Fields own what is typed into them: a new drawing, also that of a refusal, never writes there.
+// Form fields. They are uncontrolled: a render never overwrites the user's input.
 import { html, nothing } from "../lit.js";
 import { notice } from "./controls.js";
 import { text, visible } from "./text.js";
@@ -12,7 +12,7 @@ import { text, visible } from "./text.js";
  * @typedef {Record<string, string>} Values
  */
 
-/** Input that the page cannot even turn into a request. */
+/** A validation error in a field, found before any request is sent. */
 export class Invalid extends Error {
   /** @param {string} field @param {string} message */
   constructor(field, message) {
@@ -33,7 +33,7 @@ export function requireFilled(fields, values) {
 }
 
 /**
- * What was thrown, with the field that it is about. Managers begin with "invalid FIELD".
+ * Finds the field that an error is about. The managers' messages begin with "invalid FIELD".
  * @param {any} error @param {Field[]} fields @param {(message: string) => string | undefined} [fieldOf]
  * @returns {Refused}
  */
@@ -95,7 +95,7 @@ export function field(spec, refusal) {
   </div>`;
 }
 
-/** Stands on top of a refused form, takes the focus, and leads to the field. @param {Refused} [refusal] */
+/** Renders the error above a form. It takes the focus, and links to the field. @param {Refused} [refusal] */
 export function errorSummary(refusal) {
   if (!refusal) return nothing;
   const toField = (/** @type {Event} */ event) => {

@@ -13,7 +13,7 @@ const SHAPES = {
   off: ["circle-minus", "Off"],
 };
 
-/** The class that sets a tone's colours. It is never text from outside. @param {Tone} tone */
+/** Returns a tone's CSS class. Only known values pass, so no class can be injected. @param {Tone} tone */
 export const toneClass = (tone) => (tone !== "idle" && tone in SHAPES ? tone : "off");
 
 /** A state as a shape, a colour and a name, in front of `content`. @param {Tone} tone @param {unknown} [content] */

@@ -1,4 +1,4 @@
-// Other objects that a row refers to, and the way back from an object's own page.
+// Links to related objects, and the header of an object's page.
 import { html, nothing } from "../lit.js";
 import { href } from "../router.js";
 import { pageHead } from "./controls.js";
@@ -23,10 +23,10 @@ export function nameList({ Total, Names }, address) {
   </span>`;
 }
 
-/** A machine that has joined again shares its name with its old node. @param {{ID?: string, Name: string}} node */
+/** The link includes the id, because a machine that rejoined shares its name with its old node. @param {{ID?: string, Name: string}} node */
 export const nodeHref = ({ ID, Name }) => href(["nodes", Name], { id: ID?.slice(0, 12) });
 
-/** The head of an object's page, below its list. @param {string} path @param {string} list @param {string} name @param {unknown} [actions] */
+/** Renders the header of an object's page, with a breadcrumb to its list. @param {string} path @param {string} list @param {string} name @param {unknown} [actions] */
 export const objectHead = (path, list, name, actions) =>
   html`<div class="service-head object-head">
     <nav aria-label="Breadcrumb">

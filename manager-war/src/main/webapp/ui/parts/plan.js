@@ -1,5 +1,5 @@
-// Every change is a plan first. The plan follows the typing, and the button sends exactly the
-// requests whose plan is on the screen, for the versions that the plan was made on.
+// The dialog that previews a change. The plan updates as the user types. The button sends exactly
+// the requests of the displayed plan, with the object versions that it was based on.
 import { request } from "../api.js";
 import { html, nothing } from "../lit.js";
 import { refresh } from "../live.js";
@@ -32,7 +32,7 @@ const TYPING_MS = 350;
  *   rows?: unknown, repeatable?: boolean}} Made
  */
 
-/** Operators have only the routes that take a `Version`. @param {Change[]} Requests @param {AbortSignal} signal @returns {Promise<Made>} */
+/** Requests a plan. A single change uses its own route, because operators may not call `apply`. @param {Change[]} Requests @param {AbortSignal} signal @returns {Promise<Made>} */
 async function planned(Requests, signal) {
   const plan = await request("POST", "/waggle/v1/plan", { Requests }, { signal });
   const { Versions } = plan;
@@ -47,8 +47,8 @@ async function planned(Requests, signal) {
 class PlanDialog {
   /** @type {Made | undefined} */ made;
   /** @type {import("./form.js").Refused | undefined} */ refusal;
-  /** Whether `made` is for what is typed now. */ current = false;
-  /** Whether the person asked, and did not only type: then a refusal also stands on top. */ insisted = false;
+  /** Whether `made` matches the current input. */ current = false;
+  /** Whether the user pressed Enter or the button. An error is then also shown at the top. */ submitted = false;
   changedMeanwhile = false;
   sending = false;
   planning = new AbortController();
@@ -70,12 +70,12 @@ class PlanDialog {
     );
   }
 
-  /** @param {boolean} insisted */
-  async plan(insisted) {
+  /** @param {boolean} submitted */
+  async plan(submitted) {
     this.outdate();
     const { signal } = (this.planning = new AbortController());
     try {
-      if (!insisted && this.fields.some(({ name, required }) => required && !this.values[name])) {
+      if (!submitted && this.fields.some(({ name, required }) => required && !this.values[name])) {
         return void Object.assign(this, { made: undefined, refusal: undefined });
       }
       requireFilled(this.fields, this.values);
@@ -86,9 +86,9 @@ class PlanDialog {
       if (signal.aborted) return;
       this.made = made;
       Object.assign(this, { current: true, refusal: undefined });
-      if (insisted) redrawAndFocus(this.changedMeanwhile ? "#changed-meanwhile" : "#confirm");
+      if (submitted) redrawAndFocus(this.changedMeanwhile ? "#changed-meanwhile" : "#confirm");
     } catch (error) {
-      if (!signal.aborted) this.refuse(error, insisted);
+      if (!signal.aborted) this.refuse(error, submitted);
     } finally {
       if (!signal.aborted) this.planning.abort();
       redraw();
@@ -106,16 +106,16 @@ class PlanDialog {
     redraw();
   }
 
-  /** @param {any} error @param {boolean} insisted */
-  refuse(error, insisted) {
+  /** @param {any} error @param {boolean} submitted */
+  refuse(error, submitted) {
     const refusal = refusalOf(error, this.fields, this.proposal.fieldOf);
-    Object.assign(this, { refusal, insisted, changedMeanwhile: false });
-    // A refusal of the change itself leaves its plan, so that one can try again.
+    Object.assign(this, { refusal, submitted, changedMeanwhile: false });
+    // If applying the change failed, keep its plan so that the user can retry.
     if (!this.current) this.made = undefined;
-    if (insisted) redrawAndFocus("#error-summary");
+    if (submitted) redrawAndFocus("#error-summary");
     // A plan changes nothing, so it may be asked for again until a leader or a session is back.
-    const passing = [0, 401, 503].includes(error.status);
-    if (passing && !this.current)
+    const retryable = [0, 401, 503].includes(error.status);
+    if (retryable && !this.current)
       this.timer = setTimeout(() => isOpen(this) && this.plan(false), 2000);
   }
 
@@ -183,7 +183,7 @@ class PlanDialog {
       @submit=${(/** @type {Event} */ event) => event.preventDefault()}
     >
       <div class="dialog-body">
-        ${errorSummary(this.insisted || !refusal?.field ? refusal : undefined)}
+        ${errorSummary(this.submitted || !refusal?.field ? refusal : undefined)}
         ${off ? notice("warn", off) : nothing}
         ${this.changedMeanwhile && current ? html`<div id="changed-meanwhile" tabindex="-1" role="alert">${notice("warn", changed)}</div>` : nothing}
         ${proposal.intro ? html`<div class="muted">${proposal.intro}</div>` : nothing}

@@ -1,4 +1,4 @@
-// What stands in place of content: not here yet, refused, or nothing to show.
+// Placeholders for content: the loading, error and empty states.
 import { html, nothing } from "../lit.js";
 import { command } from "./command.js";
 import { icon } from "./icons.js";

@@ -1,13 +1,13 @@
 // While the pointer or the focus is in a list, its rows keep their places.
 
 /**
- * The rows to show when those that were `shown` must stay where they are: each with its newest
- * values, or marked as gone. `news` says what is held back, and is "" if nothing is.
+ * Keeps the `shown` rows in place, each with its newest values or marked as gone. `news` summarizes
+ * the deferred changes, and is "" if there are none.
  * @template R
  * @param {R[]} shown @param {R[]} newest @param {(row: R) => string} key
  */
 export function steady(shown, newest, key) {
-  // Rows that come behind all others move nothing.
+  // Rows appended at the end move no others, so they are shown at once.
   const inPlace = shown.every(
     (row, index) => index < newest.length && key(row) === key(newest[index]),
   );

@@ -1,4 +1,4 @@
-// A window of a list that the manager has filtered and sorted, as real table rows.
+// Renders one page of a list that the manager has filtered and sorted, as an HTML table.
 import { html, keyed, nothing, repeat } from "../lit.js";
 import { connection } from "../live.js";
 import { redraw } from "../redraw.js";
@@ -19,12 +19,12 @@ import { number } from "./text.js";
 
 /** @template R @typedef {import("../live.js").Source<{Rows: R[]} & Partial<Pick<import("../types.js").View<"nodes">, "Window">>>} Listing */
 
-/** What each table showed last, and for which address. @type {Map<string, {address: string, rows: any[]}>} */
+/** The rows that each table showed last, and the URL at that time. @type {Map<string, {address: string, rows: any[]}>} */
 const drawn = new Map();
 
 /** @param {string} label */
 function inUse(label) {
-  // Who has just changed something wants to see it, wherever the dialog left the pointer.
+  // Show the user's own change at once, even if the pointer is over the list.
   if (Date.now() - connection.changedAt < 3000) return false;
   const list = document.querySelector(`.list[data-list="${CSS.escape(label)}"]`);
   const pointer = matchMedia("(hover: none) and (pointer: coarse)").matches
@@ -148,7 +148,7 @@ export function table({
   </div>`;
 }
 
-/** A span over a hidden column would add an empty one. @param {Column<any>} column */
+/** Whether the column is visible. A colspan over a hidden column would add an empty one. @param {Column<any>} column */
 const fits = (column) => !column.wide || !matchMedia("(700px <= width < 1240px)").matches;
 
 /** @param {Listing<unknown>} source */

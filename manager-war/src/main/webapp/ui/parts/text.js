@@ -1,11 +1,11 @@
-// Users' text stays text: lit-html puts it into text nodes, and these make it harmless to read.
+// Safe display of user text. lit-html escapes markup; these helpers expose control characters.
 import { html } from "../lit.js";
 
 /** Control characters, and those that turn the writing direction or break a line. */
 const UNSEEN = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 const NUMBERS = new Intl.NumberFormat("en");
 
-/** The text with a sign for each character that would not be seen. @param {unknown} value */
+/** Replaces each invisible character with a visible symbol. @param {unknown} value */
 export function visible(value) {
   return String(value ?? "").replace(UNSEEN, (character) => {
     const code = character.charCodeAt(0);
@@ -17,7 +17,7 @@ export function visible(value) {
 /** A name or message, kept apart from the writing direction around it. @param {unknown} value */
 export const text = (value) => html`<bdi>${visible(value)}</bdi>`;
 
-/** The same where it may be cut short: the pointer shows all of it. @param {unknown} value */
+/** Like `text`, with a tooltip in case the text is truncated. @param {unknown} value */
 export const titled = (value) => html`<bdi title=${visible(value)}>${visible(value)}</bdi>`;
 
 /** A text in which no line breaks between a number and its unit. @param {unknown} value */

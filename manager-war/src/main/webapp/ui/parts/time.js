@@ -1,4 +1,4 @@
-// Times are shown in the browser's zone. Ages count from the moment that the page shows.
+// Times are shown in the browser's zone. In a past view, ages are relative to the chosen time.
 import { html } from "../lit.js";
 import { route } from "../router.js";
 

@@ -1,4 +1,4 @@
-// What can be done to a stack.
+// Actions on a stack: deploy, roll back, export and remove.
 import { asRefusal, open, readView, request } from "../api.js";
 import { html, nothing } from "../lit.js";
 import { quoted } from "../parts/command.js";
@@ -17,7 +17,7 @@ import { changeRows, dataRows, noteList } from "./rows.js";
 /** @template {string} P @param {string} name @param {P} rest @returns {`/waggle/v1/stacks/${string}/${P}`} */
 export const stackPath = (name, rest) => `/waggle/v1/stacks/${encodeURIComponent(name)}/${rest}`;
 
-/** Undefined if there is no such stack. @param {string} name */
+/** Returns the stack's newest revision number; undefined if there is no such stack. @param {string} name */
 const newestRevision = (name) =>
   request("GET", stackPath(name, "status")).then(
     ({ Revision }) => Revision,
@@ -48,7 +48,7 @@ function made({ Stack: plan, Forecast }, newest, verb, body, notes) {
   };
 }
 
-/** What a deploy would overwrite that the draft has not seen. @param {number} [newest] @param {number} [seen] */
+/** Warns if the deploy would overwrite a stack or revision that the draft is not based on. @param {number} [newest] @param {number} [seen] */
 function overwritten(newest, seen) {
   if (newest === undefined || newest === seen) return nothing;
   const what =
@@ -78,7 +78,7 @@ export function deploy(name, draft, jump, done) {
         return made(answer, newest, "deploy", body, notes);
       } catch (error) {
         const { Notes, Missing } = asRefusal(error).answer ?? {};
-        // Mistakes in the files are shown where they can be mended.
+        // Show errors in the files in the editor, where the user can fix them.
         if (Notes?.length && !signal.aborted) {
           draft.answered(Notes, Missing);
           closeDialog();
@@ -110,7 +110,7 @@ export function rollBack(name, Revision) {
   });
 }
 
-/** What runs, as a Compose file. @param {string} name */
+/** Returns the running stack as a Compose file. @param {string} name */
 export const exported = async (name) => (await open("GET", stackPath(name, "export"))).text();
 
 /** @param {string} name */
@@ -120,8 +120,8 @@ export const saveExport = (name) =>
     (error) => toast(asRefusal(error).message, "bad"),
   );
 
-/** As many as `apply` takes. */
-const MOST_REQUESTS = 100;
+/** The limit of the `apply` route. */
+const MAX_REQUESTS = 100;
 
 /** Services first: the rest cannot be removed while they use it. */
 const KINDS = /** @type {const} */ (["services", "secrets", "configs", "networks"]);
@@ -136,9 +136,9 @@ async function removals({ ID, Name }) {
   );
   const paths = lists.flat();
   if (!paths.length) throw new Error("This stack has been removed meanwhile.");
-  if (paths.length > MOST_REQUESTS)
+  if (paths.length > MAX_REQUESTS)
     throw new Error(
-      `This stack has more than ${MOST_REQUESTS} objects. Remove it with: docker stack rm ${quoted(ID)}`,
+      `This stack has more than ${MAX_REQUESTS} objects. Remove it with: docker stack rm ${quoted(ID)}`,
     );
   return paths.map((Path) => ({ Method: "DELETE", Path }));
 }

@@ -1,4 +1,4 @@
-// What the editor holds of a stack, and the request that it becomes.
+// The editor's state for a stack, and its conversion to a deploy request.
 import { decoded, encoded } from "../parts/files.js";
 
 /** @typedef {import("../types.js").Answer<"GET", "/waggle/v1/stacks/{stack}/revisions/{revision}">} Stored */
@@ -13,13 +13,13 @@ import { decoded, encoded } from "../parts/files.js";
 /** @type {Record<string, string>} */
 const BOMS = { "\xff\xfe": "utf-16le", "\xfe\xff": "utf-16be" };
 
-/** With its text as a text area has it. @param {string} Name @param {string} bytes @returns {Entry} */
+/** Creates a file entry. Its text has no BOM and LF line ends, as in a textarea. @param {string} Name @param {string} bytes @returns {Entry} */
 export function file(Name, bytes) {
   const text = decoded(bytes, BOMS[atob(bytes.slice(0, 4)).slice(0, 2)]);
   return { Kind: "file", Name, bytes, text: text?.replace(/^\ufeff/, "").replace(/\r\n?/g, "\n") };
 }
 
-/** Whether its value is sent. Emptying the field of a kept one keeps it again. @param {Entry} entry */
+/** Whether the entry's value is sent. An empty field of a `kept` entry means the stored value. @param {Entry} entry */
 export const isGiven = ({ text, bytes, kept }) =>
   bytes !== undefined || (kept ? !!text : text !== undefined);
 
@@ -30,7 +30,7 @@ export function lineSpan(text, line) {
 }
 
 export class Draft {
-  /** Whether leaving would lose something. */ edited = false;
+  /** Whether there are unsaved changes. */ edited = false;
   /** @type {Note[]} */ notes = [];
 
   /** @param {Partial<Stored>} [stored] nothing for a new stack @param {string} [text] used if it has no files */
@@ -60,7 +60,7 @@ export class Draft {
     return this.entries.find(({ Kind, Name }) => Kind === kind && Name === name);
   }
 
-  /** Finds or adds it. @param {Input["Kind"]} Kind @param {string} Name */
+  /** Returns the entry, adding it if it is absent. @param {Input["Kind"]} Kind @param {string} Name */
   entry(Kind, Name) {
     return this.find(Kind, Name) ?? this.entries[this.entries.push({ Kind, Name }) - 1];
   }
@@ -89,7 +89,7 @@ export class Draft {
     this.compose = [...this.compose.filter((other) => other !== name), ...(merged ? [name] : [])];
   }
 
-  /** A browser tells no directory, so a file also fills the only path that ends in its name. @param {Entry[]} files */
+  /** Adds uploaded files. Browsers omit the directory, so a name also matches a unique path's end. @param {Entry[]} files */
   upload(files) {
     const entries = files.map((one) => {
       const below = this.all("file").filter(({ Name }) => Name.endsWith(`/${one.Name}`));
@@ -111,10 +111,10 @@ export class Draft {
     this.shown = entries.find(({ Name }) => Name === this.compose[0]) ?? entries[0] ?? this.shown;
   }
 
-  /** Takes what the manager says of the files. @param {Note[]} notes @param {Input[]} [missing] */
+  /** Records the manager's notes on the files, and the inputs that it reports as missing. @param {Note[]} notes @param {Input[]} [missing] */
   answered(notes, missing = []) {
     this.notes = notes;
-    // What was only asked for goes when it is no longer needed.
+    // Drop the unfilled entries of the last response. Those still missing are added again.
     this.entries = this.entries.filter(
       (entry) => !entry.missing || isGiven(entry) || entry === this.shown,
     );
@@ -130,7 +130,7 @@ export class Draft {
     return this.options.Name.trim() || (own ?? "");
   }
 
-  /** A kept variable would win over a new env file, and hide a password that was changed there. @param {Entry} entry */
+  /** Whether the stored value is reused. Not if an env file sets the variable: it would be masked. @param {Entry} entry */
   keeps(entry) {
     const envFiles = this.stored.EnvFiles?.length ? this.stored.EnvFiles : [".env"];
     const lines = envFiles.map((name) => this.find("file", name)?.text).join("\n");
@@ -158,7 +158,7 @@ export class Draft {
         .filter((entry) => this.keeps(entry))
         .map(({ Kind, Name }) => ({ Kind, Name })),
       Profiles: Profiles.split(/[\s,]+/).filter(Boolean),
-      // Without one the manager chooses: a removed stack keeps its own.
+      // If unset, the manager chooses. It remembers the dialect even of a removed stack.
       Dialect: Dialect || undefined,
       Prune: !!Prune,
       Message,

@@ -14,11 +14,11 @@ import { Draft } from "./draft.js";
 import { fileList, jump, missingList, shownFile, variableList } from "./inputs.js";
 import { noteList } from "./rows.js";
 
-/** Stands in the address for the name of a new stack. No stack can be named so. */
+/** The URL's placeholder for a new stack. It is not a valid stack name. */
 export const NEW = "~new";
 
 /**
- * By stack. They hold passwords, so they are only in this tab's memory.
+ * The drafts by stack name. They may hold passwords, so they stay in this tab's memory.
  * @type {Map<string, import("../live.js").Source<Draft>>}
  */
 const drafts = new Map();
@@ -44,7 +44,7 @@ async function load(id) {
   return new Draft(stored, Object.keys(stored.Files).length ? "" : await exported(id));
 }
 
-/** It is read once: no later answer writes into it. @param {string} id */
+/** Returns the stack's draft. It is loaded once, so that no later response overwrites edits. @param {string} id */
 function draftOf(id) {
   const source = drafts.get(id) ?? {};
   const read = async () => {
@@ -75,7 +75,7 @@ function plan(id, draft) {
   const message = "Name the stack with letters, digits, - and _.";
   badName = id !== NEW || /^[\w-]+$/.test(name) ? undefined : { field: "Name", message };
   if (badName) return redrawAndFocus("#field-Name");
-  // One can close the dialog and type on while the deploy is under way.
+  // The user may keep editing during the deploy, so leave only if the draft is unchanged.
   const sent = JSON.stringify(draft.request());
   const done = () => sent === JSON.stringify(draft.request()) && leave(id, name);
   deploy(name, draft, (note) => jump(draft, note), done);
@@ -156,7 +156,7 @@ function editor(id, draft) {
 /** @param {string} id */
 export function editorPage(id) {
   const role = "administrator";
-  // Who loses the role while typing can still copy the text.
+  // A user who loses the role while editing can still copy the text.
   const source = may(role) || drafts.get(id)?.data?.edited ? draftOf(id) : undefined;
   const draft = source?.data;
   const actions = draft

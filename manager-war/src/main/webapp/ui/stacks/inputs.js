@@ -1,4 +1,4 @@
-// The files and variables of a draft. Each keystroke goes into the draft, so a drawing changes no field.
+// The inputs for a draft's files and variables. Each keystroke is stored, so a render loses none.
 import { html, keyed, live, nothing, repeat } from "../lit.js";
 import { button } from "../parts/controls.js";
 import { closeDialog, formDialog } from "../parts/dialog.js";
@@ -12,7 +12,7 @@ import { file, isGiven, lineSpan } from "./draft.js";
 /** @typedef {import("./draft.js").Entry} Entry */
 
 /** The Compose loader's limit. */
-const MOST_MB = 5;
+const MAX_MB = 5;
 
 /** @param {Draft} draft @param {Entry} entry */
 function show(draft, entry) {
@@ -42,14 +42,14 @@ const typedInto =
     redraw();
   };
 
-/** @param {Draft} draft @param {Entry} [into] takes one file of any name */
+/** @param {Draft} draft @param {Entry} [into] the entry to fill from a single file, whatever its name */
 function upload(draft, into) {
   const id = into ? "upload-one" : "upload";
   const chosen = async (/** @type {{target: HTMLInputElement}} */ { target }) => {
     const picked = [...(target.files ?? [])];
     target.value = "";
-    if (picked.reduce((sum, { size }) => sum + size, 0) > MOST_MB << 20)
-      return toast(`A stack's files may have ${MOST_MB} MB in all. Choose smaller ones.`, "bad");
+    if (picked.reduce((sum, { size }) => sum + size, 0) > MAX_MB << 20)
+      return toast(`A stack's files may have ${MAX_MB} MB in all. Choose smaller ones.`, "bad");
     const read = async (/** @type {File} */ one) =>
       file(into?.Name ?? one.name, base64Of(new Uint8Array(await one.arrayBuffer())));
     await Promise.all(picked.map(read)).then(
@@ -223,7 +223,7 @@ export function variableList(draft) {
   </section>`;
 }
 
-/** Leads to the field of each input that is still asked for. @param {Draft} draft */
+/** Renders a link to each file or variable that is still missing. @param {Draft} draft */
 export function missingList(draft) {
   const asked = draft.entries.filter((entry) => entry.missing && !isGiven(entry));
   const chip = (/** @type {Entry} */ entry) =>

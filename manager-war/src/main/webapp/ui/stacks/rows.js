@@ -1,4 +1,4 @@
-// The changes and notes of a stack, as the command prints them.
+// The changes and notes of a stack, as `waggle stack` prints them.
 import { html, nothing } from "../lit.js";
 import { notice } from "../parts/controls.js";
 import { fromTo, more } from "../parts/forecast.js";
@@ -7,9 +7,9 @@ import { text } from "../parts/text.js";
 /** @typedef {import("../types.js").StackPlan["Changes"][number]} Change */
 /** @typedef {import("./draft.js").Note} Note */
 
-const MOST_NOTES = 50;
+const MAX_NOTES = 50;
 
-/** Sign, tone, and what the sign does not say. @type {Record<Change["Action"], string[]>} */
+/** For each action: its sign, its tone, and an optional remark. @type {Record<Change["Action"], string[]>} */
 const ACTIONS = {
   create: ["+", "ok"],
   update: ["~", "busy"],
@@ -47,7 +47,7 @@ export const changeRows = (changes) =>
     )}
   </ul>`;
 
-/** Where the stack's data is, or will be. An older leader does not say. @param {import("../types.js").StackPlan["Data"]} [lines] */
+/** Renders where the stack's volumes are or will be. An older leader omits these lines. @param {import("../types.js").StackPlan["Data"]} [lines] */
 export const dataRows = (lines) =>
   lines?.length
     ? html`<section id="plan-data" aria-label="Data">
@@ -62,7 +62,7 @@ const LEVELS = /** @type {const} */ ([
   ["info", "off"],
 ]);
 
-/** Errors first. @param {Note[]} notes @param {(note: Note) => void} [jump] shows the note's line */
+/** Renders the notes, errors first. @param {Note[]} notes @param {(note: Note) => void} [jump] shows the note's line */
 export function noteList(notes, jump) {
   const line = (/** @type {Note} */ note) => {
     const place = text(note.Line ? `${note.File}:${note.Line}` : note.File);
@@ -74,7 +74,7 @@ export function noteList(notes, jump) {
   };
   return LEVELS.map(([level, tone]) => {
     const all = notes.filter(({ Level }) => Level === level);
-    const shown = all.slice(0, MOST_NOTES);
+    const shown = all.slice(0, MAX_NOTES);
     return all.length ? notice(tone, [shown.map(line), more(all.length, shown)]) : nothing;
   });
 }

@@ -1,5 +1,5 @@
-// CPU and memory of the last hour. An unseen slider lies over each chart, so that pointer, finger,
-// arrow keys and screen reader all read the same steps.
+// CPU and memory of the last hour. An invisible slider lies over each chart, so that pointer,
+// finger, arrow keys and screen reader all read the same steps.
 import { html, live, nothing, svg } from "../lit.js";
 import { count, text, visible } from "../parts/text.js";
 import { clockTime } from "../parts/time.js";
@@ -18,14 +18,14 @@ import { bound, paths, roundUp, stepsOf } from "./plot.js";
  */
 
 /** A line this many times above the peak would flatten the curve, so only its number is shown. */
-const FAR = 5;
+const MAX_PEAK_RATIO = 5;
 const MARKS_SHOWN = 3;
 
 /** @type {Record<string, string>} */
 const SHAPES = { deploy: "M0 -5L5 0L0 5L-5 0Z", restart: "M0 -5L5 4H-5Z" };
 const DOT = "M-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0 -7 0";
 
-/** The step that is being read, in both charts. */
+/** The selected time step, shared by both charts. */
 let cursor = { place: "", at: 0 };
 
 /** @param {Step} [step] */
@@ -46,16 +46,16 @@ const shape = (kind) =>
 const highest = (values) => Math.max(0, ...values.map((value) => value ?? 0));
 
 /** @param {Step} step */
-const happened = ({ marks }) => marks.map(({ Text }) => visible(Text)).join("; ");
+const eventText = ({ marks }) => marks.map(({ Text }) => visible(Text)).join("; ");
 
 /** @param {Kind} kind @param {Step} step */
-function spoken({ use, format }, step) {
+function ariaText({ use, format }, step) {
   const value = step.point?.[use];
   const figure =
     value === undefined
       ? "no figure"
       : `${format(value)}, ${count(step.point?.Tasks ?? 0, "task")}`;
-  return `${timeOf(step)}: ${figure}. ${happened(step)}`.trim();
+  return `${timeOf(step)}: ${figure}. ${eventText(step)}`.trim();
 }
 
 /** @param {Kind} kind @param {Step[]} steps @param {number} index */
@@ -69,7 +69,7 @@ function slider(kind, steps, index) {
     max=${steps.length - 1}
     .value=${live(String(index))}
     aria-label="${kind.title} since ${timeOf(steps[0])}"
-    aria-valuetext=${spoken(kind, steps[index])}
+    aria-valuetext=${ariaText(kind, steps[index])}
     @input=${read}
     @focus=${read}
     @pointermove=${hover}
@@ -78,7 +78,7 @@ function slider(kind, steps, index) {
   />`;
 }
 
-/** Round times, and the marks. @param {Step[]} steps @param {number} chosen */
+/** Renders the time axis labels, the event markers and the cursor. @param {Step[]} steps @param {number} chosen */
 function columns(steps, chosen) {
   const span = steps[steps.length - 1].at - steps[0].at;
   const everyMs = 60_000 * (span > 1_800_000 ? 15 : span > 1_200_000 ? 10 : 5);
@@ -94,7 +94,7 @@ function columns(steps, chosen) {
 
 /** @param {Kind} kind @param {Step[]} steps @param {Subject} subject */
 function chart(kind, steps, { figure, running, lacks, note }) {
-  const { title, format, use, least } = kind;
+  const { title, format, use, minScale } = kind;
   const { Used, Reserved = 0, Limit = 0 } = figure(kind);
   const values = steps.map((step) => step.point?.[use]);
   const peak = highest([...values, Used]);
@@ -105,10 +105,13 @@ function chart(kind, steps, { figure, running, lacks, note }) {
     .filter(({ sum }) => sum)
     .map((line) => ({
       ...line,
-      heights: line.sum <= Math.max(least, FAR * peak) ? bound(steps, line.sum, running) : [],
+      heights:
+        line.sum <= Math.max(minScale, MAX_PEAK_RATIO * peak)
+          ? bound(steps, line.sum, running)
+          : [],
     }));
   const top = roundUp(
-    highest([least, peak, ...lines.flatMap(({ heights }) => heights)]),
+    highest([minScale, peak, ...lines.flatMap(({ heights }) => heights)]),
     use === "NanoCPUs" ? 10 : 2,
   );
   const { line, area } = paths(values, top);
@@ -138,7 +141,7 @@ function chart(kind, steps, { figure, running, lacks, note }) {
         </svg>
       </svg>
       ${line ? slider(kind, steps, step ? chosen : newest) : html`<p class="muted">No figures yet</p>`}
-      ${step?.marks.length ? html`<p class="tip small">${text(happened(step))}</p>` : nothing}
+      ${step?.marks.length ? html`<p class="tip small">${text(eventText(step))}</p>` : nothing}
     </div>
     <p class="legend muted small">
       ${lines.map(({ look, name, sum, heights }) => html`<span>${heights.length ? html`<svg aria-hidden="true"><path class=${look} d="M0 4H16" /></svg>` : "↑"} ${name} ${format(sum)}</span>`)}

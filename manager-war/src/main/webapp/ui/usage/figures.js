@@ -1,26 +1,26 @@
-// A figure as text and as a bar. One that is missing is a dash, never 0.
+// Renders a measurement as text and as a bar. A missing value is a dash, never 0.
 import { html, nothing, svg } from "../lit.js";
 import { bytes, count, number } from "../parts/text.js";
 
 /** @typedef {import("./source.js").Figure} Figure */
 
-/** In processors, as reservations are typed. @param {number} nano */
+/** Formats NanoCPUs as a number of CPUs, the unit of --reserve-cpu. @param {number} nano */
 export function cpus(nano) {
   return nano > 0 && nano < 5e6
     ? "<0.01"
     : number(Number((nano / 1e9).toFixed(nano < 1e10 ? 2 : 1)));
 }
 
-/** From 10 of a unit on, a decimal would only flicker. @param {number} value */
+/** Formats bytes. From 10 units up it omits the decimal, which would only flicker. @param {number} value */
 export function size(value) {
   const unit = 1024 ** Math.floor(Math.log2(value || 1) / 10);
   return bytes(value < 10 * unit ? value : Math.round(value / unit) * unit);
 }
 
-/** `least` is the lowest top of a scale, so that noise stays flat. */
+/** `minScale` is the smallest maximum of an axis, so that noise stays flat. */
 export const KINDS = /** @type {const} */ ([
-  { title: "CPU", figure: "Cpu", use: "NanoCPUs", format: cpus, least: 1e8 },
-  { title: "Memory", figure: "Memory", use: "MemoryBytes", format: size, least: 2 ** 22 },
+  { title: "CPU", figure: "Cpu", use: "NanoCPUs", format: cpus, minScale: 1e8 },
+  { title: "Memory", figure: "Memory", use: "MemoryBytes", format: size, minScale: 2 ** 22 },
 ]);
 /** @typedef {(typeof KINDS)[number]} Kind */
 
@@ -28,7 +28,7 @@ export const MISSING = html`<span class="muted" role="img" aria-label="No figure
   >–</span
 >`;
 
-/** What a sum lacks, or "". @param {{Running?: number, Measured?: number}} [sum] */
+/** Returns a note if the sum covers only some of the running tasks; otherwise "". @param {{Running?: number, Measured?: number}} [sum] */
 export const partial = ({ Running = 0, Measured = 0 } = {}) =>
   Measured < Running ? `${number(Measured)} of ${count(Running, "task")} measured` : "";
 
@@ -43,7 +43,7 @@ export function amount(format, value, lacks) {
 /** @param {Figure} figure */
 export const nearLimit = ({ Used = 0, Limit }) => !!Limit && Used >= 0.9 * Limit;
 
-/** The use fills it, and a tick is the reservation. The numbers always stand beside it. @param {Figure} figure @param {number} [full] */
+/** Renders usage as a bar, with a tick at the reservation. Callers show the numbers beside it. @param {Figure} figure @param {number} [full] */
 export function bar(figure, full) {
   const { Used = 0, Reserved = 0, Limit } = figure;
   const end = full || Limit || 1.25 * Math.max(Used, Reserved, 1);
@@ -54,7 +54,7 @@ export function bar(figure, full) {
   </svg>`;
 }
 
-/** A node may offer only a share of its machine. @param {Kind} kind @param {Figure & {Share?: number}} figure @param {string} [lacks] */
+/** Renders a bar with its numbers. `Share` is the part of a machine that its node offers. @param {Kind} kind @param {Figure & {Share?: number}} figure @param {string} [lacks] */
 export function gauge({ format }, figure, lacks) {
   const { Used, Reserved, Limit, Share = Limit } = figure;
   const share = Share && Share !== Limit ? `Tasks may reserve ${format(Share)}` : nothing;

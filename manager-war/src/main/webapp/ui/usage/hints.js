@@ -1,4 +1,4 @@
-// A reservation or limit that does not fit the use, with the command and the plan that mend it.
+// Hints on reservations and limits that do not fit the usage, with a command and an Apply button.
 import { html, nothing } from "../lit.js";
 import { inspect } from "../pages/service-edit.js";
 import { command, quoted } from "../parts/command.js";
@@ -9,7 +9,7 @@ import { capital, sentence } from "../parts/text.js";
 /** @typedef {import("./source.js").ServiceUsage["Hints"][number]} Hint */
 /** @typedef {import("../types.js").Service} Service */
 
-/** The hint in a spec's terms. A newer leader may give one that can only be typed. @param {Pick<Hint, "Option" | "Value">} hint */
+/** Converts a hint to spec fields. Undefined for an unknown option from a newer leader. @param {Pick<Hint, "Option" | "Value">} hint */
 export function resourceOf({ Option, Value }) {
   const [, bound, kind] = /^--(reserve|limit)-(cpu|memory)$/.exec(Option) ?? [];
   const [, digits, unit] = /^(\d+(?:\.\d+)?)([KMGT]?)$/.exec(Value) ?? [];

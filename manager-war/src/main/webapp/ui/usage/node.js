@@ -13,7 +13,7 @@ import { nodeIn, usage } from "./source.js";
 /** @typedef {import("./figures.js").Kind} Kind */
 /** @typedef {Pick<import("../types.js").SwarmNode, "ID" | "Cpu" | "Memory">} Machine */
 
-/** Share and reservations are the view's: it has them in the past and without a leader, too. @param {Kind} kind @param {Machine} node @param {Reading} reading */
+/** Takes share and reservations from the node's row, which also exists without usage data. @param {Kind} kind @param {Machine} node @param {Reading} reading */
 const figureOf = ({ figure }, node, reading) => ({
   Used: nodeIn(reading, node)?.[figure].Used,
   Reserved: node[figure].Reserved,
@@ -60,7 +60,7 @@ function shares({ figure, use, format }, machine) {
 
 const list = () => (route().query.of === "tasks" ? "Tasks" : "Services");
 
-/** Two requests: one would bring a chart for each service, too. @param {Machine} node */
+/** Sends two requests, because a combined one would also return a chart for each service. @param {Machine} node */
 export function machineUsage(node) {
   const reading = usage({ node: node.ID, show: "nodes,charts" });
   const users = usage({ node: node.ID, show: list().toLowerCase(), sort: order() });

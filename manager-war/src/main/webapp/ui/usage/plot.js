@@ -3,14 +3,14 @@
 /** @typedef {NonNullable<import("./source.js").ServiceUsage["Chart"]>} Chart */
 /** @typedef {{at: number, point?: Chart["Points"][number], marks: Chart["Marks"]}} Step */
 
-/** A leader that has seen only a few minutes gets a shorter axis. */
+/** The axis lengths. A leader with only a few minutes of data gets a shorter axis. */
 const SPANS_MS = [10, 20, 30, 60].map((minutes) => minutes * 60_000);
 
 /** Every step up to now, also those without a point. @param {Chart} chart @param {string} now by the leader's clock @returns {Step[]} */
 export function stepsOf({ StepSeconds, Points, Marks }, now) {
   const ms = StepSeconds * 1000;
   const step = (/** @type {string} */ at) => Math.floor(Date.parse(at) / ms);
-  // The leader's steps begin at any second.
+  // The leader's steps are not aligned with the clock.
   const nearest = (/** @type {string} */ at) => Math.round(Date.parse(at) / ms);
   const last = Math.max(step(now), ...Points.map(({ At }) => nearest(At)));
   const seen = (last - nearest(Points[0]?.At ?? now)) * ms;
@@ -23,11 +23,11 @@ export function stepsOf({ StepSeconds, Points, Marks }, now) {
   return steps;
 }
 
-/** A round top, whose half is round too. @param {number} most @param {2 | 10} base */
-export function roundUp(most, base) {
-  const unit = base ** Math.floor(Math.log(most) / Math.log(base));
+/** Rounds up to an axis maximum whose half is also a round number. @param {number} max @param {2 | 10} base */
+export function roundUp(max, base) {
+  const unit = base ** Math.floor(Math.log(max) / Math.log(base));
   const factors = base === 2 ? [1, 1.5] : [1, 1.2, 1.6, 2, 3, 4, 6, 8];
-  return unit * (factors.find((factor) => factor * unit >= most) ?? base);
+  return unit * (factors.find((factor) => factor * unit >= max) ?? base);
 }
 
 /**
@@ -50,8 +50,8 @@ export function paths(values, top) {
 }
 
 /**
- * A reservation or limit at each step. A service's follows its tasks: else the time before it
- * shrank would stand above its limit.
+ * Returns a reservation or limit for each step. For a service it scales with the task count;
+ * otherwise usage from before a scale-down would appear to exceed the limit.
  * @param {Step[]} steps @param {number} sum @param {number} [running] the tasks in a service's sum
  */
 export const bound = (steps, sum, running) =>

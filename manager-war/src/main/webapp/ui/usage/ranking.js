@@ -1,4 +1,4 @@
-// Who uses most: the leader's lists as a table, and the page that has them for the whole swarm.
+// The table of top consumers, and the Usage page that shows it for the whole swarm.
 import { html, nothing } from "../lit.js";
 import { choice, pageHead } from "../parts/controls.js";
 import { mark } from "../parts/mark.js";
@@ -21,7 +21,7 @@ const ORDERS = [
   ["name", "By name"],
 ];
 
-/** The order in the address, if the leader knows it. */
+/** Returns the sort order in the URL, if it is a valid one. */
 export const order = () => ORDERS.find(([sort]) => sort === route().query.sort)?.[0];
 
 /** A machine is measured as a whole, so only a service's sum can lack tasks. @param {User} user */
@@ -54,8 +54,8 @@ function where(user) {
 }
 
 /** All bars of a column have one scale. @param {import("./figures.js").Kind} kind @param {User[]} users @param {string} limit @returns {Column[]} */
-function figureColumns({ title, figure, format, least }, users, limit) {
-  const full = Math.max(least, ...users.map((user) => user[figure].Used ?? 0));
+function figureColumns({ title, figure, format, minScale }, users, limit) {
+  const full = Math.max(minScale, ...users.map((user) => user[figure].Used ?? 0));
   const set = (/** @type {number | undefined} */ value) =>
     html`<span class="muted count">${value ? format(value) : "none"}</span>`;
   return [
@@ -73,7 +73,7 @@ function figureColumns({ title, figure, format, least }, users, limit) {
   ];
 }
 
-/** What stands in place of figures. @param {import("./source.js").Reading} reading */
+/** Renders the placeholder for usage that is loading or unavailable. @param {import("./source.js").Reading} reading */
 export const absent = ({ why }) =>
   html`<div class="list">
     ${why ? emptyState({ icon: "chart-line", title: "No figures", text: text(why) }) : skeleton()}

@@ -11,7 +11,7 @@ import { serviceIn, usage, usageOf } from "./source.js";
 
 /** @typedef {import("../types.js").Service} Service */
 
-/** "2–10", if it scales by itself. @param {Service} service @param {import("./source.js").Reading} [reading] */
+/** Returns the autoscaling range, such as "2–10", if the service has one. @param {Service} service @param {import("./source.js").Reading} [reading] */
 const rangeOf = (service, reading = usageOf("service", [service])) =>
   serviceIn(reading, service)?.Autoscale?.replace("-", "–");
 
@@ -21,7 +21,7 @@ export function rangeTag(service) {
   return range ? html`<span class="tag">Autoscales ${range}</span>` : nothing;
 }
 
-/** For the row of a service that has no news. @param {Service} service @param {import("./source.js").Reading} reading */
+/** Renders the usage for a service's row, shown when it has no problem or update to report. @param {Service} service @param {import("./source.js").Reading} reading */
 export function usageLine(service, reading) {
   const sum = serviceIn(reading, service);
   if (!sum?.Running) return nothing;

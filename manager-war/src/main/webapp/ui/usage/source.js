@@ -1,4 +1,4 @@
-// What tasks and machines use. Only the leader knows it, so every page must do without.
+// Fetches resource usage. Only the leader has it, so every page must also work without it.
 import { connection, read } from "../live.js";
 import { route } from "../router.js";
 
@@ -11,10 +11,10 @@ import { route } from "../router.js";
 const EVERY_MS = 5000;
 const STALE_MS = 20_000;
 
-/** It stands still in a pause. */
+/** The time against which staleness is measured. It does not advance while paused. */
 let now = 0;
 
-/** Other answers stay on the page through an outage. Old figures would pass for new ones. @param {import("../router.js").Query} query @returns {Reading} */
+/** Polls the usage. Unlike other data it is hidden when stale, because it would look current. @param {import("../router.js").Query} query @returns {Reading} */
 export function usage(query) {
   if (route().query.at) return { why: "The history keeps no usage." };
   if (connection.frame?.Leaderless)
@@ -33,7 +33,7 @@ export function usage(query) {
   return stale ? { why: "Waiting for new figures from the leader." } : { data, earlier };
 }
 
-/** For the rows of a list. Their order does not change the request. @param {"service" | "node"} kind @param {{ID: string}[]} [rows] @returns {Reading} */
+/** Polls the usage of a list's rows. The ids are sorted, so reordering keeps the same request. @param {"service" | "node"} kind @param {{ID: string}[]} [rows] @returns {Reading} */
 export function usageOf(kind, rows = []) {
   const ids = rows.map(({ ID }) => ID).sort();
   return ids.length ? usage({ [kind]: ids.join(","), show: `${kind}s` }) : {};

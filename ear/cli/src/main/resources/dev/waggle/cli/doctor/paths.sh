@@ -19,7 +19,7 @@ attempt() {
 }
 export -f attempt
 
-# Several times, because nothing tells when the trace has begun.
+# Probes three times, because nft does not report when its trace has started.
 probe() {
   for _ in 1 2 3; do
     sleep 0.3
