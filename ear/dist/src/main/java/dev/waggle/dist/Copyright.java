@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The licences of all that is shipped: a list, and the texts that the libraries bring. */
+/** Generates the list of shipped libraries with their licences, and the file of their notices. */
 final class Copyright {
   private static final String HEAD =
       """
@@ -59,7 +59,7 @@ final class Copyright {
         .formatted(runtime.version(), runtime.vendor(), JavaRuntime.LICENCE, JavaRuntime.PLACE);
   }
 
-  /** Each text once, below the jars that have it. */
+  /** Lists each distinct notice once, below the paths of the jars that contain it. */
   static String notices(List<Jar> jars) {
     Map<String, List<String>> holders = new LinkedHashMap<>();
     for (Jar jar : jars) {

@@ -24,7 +24,7 @@ import java.util.zip.ZipInputStream;
  * A jar, WAR or RAR that is shipped. The files are read, not Maven's dependencies: to Maven the
  * server with its 300 jars is one artifact.
  *
- * @param path in the installation; {@code !/} leads into another jar
+ * @param path the path in the installation; {@code !/} separates nested jars
  * @param notices the texts of its own licence and notice files
  */
 record Jar(String path, String sha256, List<Library> libraries, List<String> notices) {
@@ -39,7 +39,7 @@ record Jar(String path, String sha256, List<Library> libraries, List<String> not
     return ARCHIVE.matcher(path).matches();
   }
 
-  /** This one, and those inside it. */
+  /** Reads a jar and all jars nested in it. */
   static List<Jar> read(String path, byte[] bytes) throws IOException {
     SortedMap<String, byte[]> entries = telling(bytes);
     List<Library> libraries = new ArrayList<>(unlabelled(path, entries));

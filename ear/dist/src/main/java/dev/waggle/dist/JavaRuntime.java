@@ -7,25 +7,25 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The Java that a package brings along: some modules of the JDK that runs the build.
+ * The Java runtime bundled with a package: some modules of the JDK that runs the build.
  *
- * @param version with the number of its build
+ * @param version the full version, including the build number
  */
 record JavaRuntime(String vendor, String version) {
-  /** In an installation. {@code bin/waggle} looks there. */
+  /** The runtime's directory in an installation, where {@code bin/waggle} looks for it. */
   static final String PLACE = "lib/runtime";
 
   static final String LICENCE = "GPL-2.0-only WITH Classpath-exception-2.0";
 
-  /** The server finds much by reflection, so all of Java SE is here. The last row diagnoses. */
+  /** All of Java SE, because the server uses reflection. The last line has diagnostic tools. */
   private static final String MODULES =
       "java.se,jdk.unsupported,jdk.net,jdk.zipfs,jdk.management,jdk.charsets,"
           + "jdk.naming.dns,jdk.naming.rmi,jdk.security.auth,jdk.security.jgss,"
           + "jdk.jcmd,jdk.jfr,jdk.management.agent";
 
   /**
-   * A JDK's cacerts is often the building machine's own, and a node uses its server's. The
-   * libraries would need X11 and ALSA.
+   * Excluded files. A JDK's cacerts often comes from the build machine, and a node uses Payara's
+   * trust store. The native libraries would need X11 and ALSA.
    */
   private static final String LEFT_OUT =
       "**/cacerts,**/jexec,**/libawt_xawt.so,**/libjawt.so,**/libsplashscreen.so,**/libjsound.so";
@@ -33,7 +33,7 @@ record JavaRuntime(String vendor, String version) {
   static JavaRuntime linkInto(Path tree) throws IOException, InterruptedException {
     Path jdk = Path.of(System.getProperty("java.home"));
     Path home = tree.resolve(PLACE);
-    // Not compressed: the package is, and a start would pay for it.
+    // No compression: the package is compressed anyway, and it would slow each start.
     Stage.output(
         tree,
         List.of(
@@ -43,8 +43,8 @@ record JavaRuntime(String vendor, String version) {
             "--no-header-files",
             "--no-man-pages",
             "--output=" + home));
-    // The base of the class archive. jlink would add one for heaps above 32 GB. With a fixed heap
-    // and collector its bytes do not depend on the machine.
+    // Dump the base CDS archive here, because jlink would add a second one for heaps above 32 GB. A
+    // fixed heap and collector make it reproducible.
     Stage.output(
         tree, List.of(home + "/bin/java", "-Xshare:dump", "-Xms128m", "-Xmx128m", "-XX:+UseG1GC"));
     if (Files.exists(jdk.resolve("NOTICE"))) {
@@ -54,7 +54,7 @@ record JavaRuntime(String vendor, String version) {
     return new JavaRuntime(System.getProperty("java.vendor"), Runtime.version().toString());
   }
 
-  /** jlink links equal licences to each other, and the two packers treat links differently. */
+  /** Replaces jlink's symlinks with copies: the tar and deb plugins treat links differently. */
   private static void replaceLinks(Path home) throws IOException {
     try (Stream<Path> all = Files.walk(home)) {
       for (Path link : all.filter(Files::isSymbolicLink).toList()) {
@@ -65,7 +65,7 @@ record JavaRuntime(String vendor, String version) {
     }
   }
 
-  /** Such as 25.0.3, by which advisories name it. */
+  /** Returns the version as security advisories name it, such as 25.0.3. */
   String release() {
     return version.split("[-+]", 2)[0];
   }

@@ -9,15 +9,13 @@ import java.util.stream.Stream;
  * A library that is shipped, with its licence.
  *
  * @param group its Maven group, or {@code npm}
- * @param version empty if its jar does not tell
+ * @param version empty if its jar does not state one
  * @param licence an SPDX expression
  */
 record Library(String group, String name, String version, String project, String licence) {
   private static final List<List<String>> LICENCES = Table.read("licences");
 
-  /**
-   * @throws IllegalStateException if the table has no licence for it
-   */
+  /** Looks up the library in the licence table, and throws if it has no row. */
   static Library of(String group, String name, String version) {
     String id = group + ":" + name;
     return LICENCES.stream()
@@ -30,7 +28,7 @@ record Library(String group, String name, String version, String project, String
                     id + " has no licence: add a row to the table licences in ear/dist"));
   }
 
-  /** Each one once, ordered by its name. */
+  /** Returns the distinct libraries, sorted by package URL. */
   static List<Library> all(List<Jar> jars, List<Library> others) {
     return Stream.concat(jars.stream().flatMap(jar -> jar.libraries().stream()), others.stream())
         .distinct()
@@ -42,7 +40,7 @@ record Library(String group, String name, String version, String project, String
     return group.equals("dev.waggle");
   }
 
-  /** The name by which vulnerability scanners know it. */
+  /** Returns the package URL (purl), by which vulnerability scanners identify the library. */
   String packageUrl() {
     String type = group.equals("npm") ? group : "maven/" + group;
     return "pkg:" + type + "/" + name + (version.isEmpty() ? "" : "@" + version);

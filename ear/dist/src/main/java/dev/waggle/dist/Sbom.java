@@ -10,9 +10,7 @@ import java.util.Optional;
 final class Sbom {
   private Sbom() {}
 
-  /**
-   * @param others the libraries that are no jar
-   */
+  /** Returns the SBOM as JSON. {@code others} are the libraries that are not jars. */
   static String of(
       String version, List<Jar> jars, List<Library> others, Optional<JavaRuntime> runtime) {
     ObjectNode sbom = JsonNodeFactory.instance.objectNode();

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-/** The tables beside these classes. Two spaces or more separate the columns. */
+/** Reads a table from this package's resources. Two or more spaces separate the columns. */
 final class Table {
   private Table() {}
 

@@ -3,11 +3,11 @@ package dev.waggle.hosted;
 import java.util.Properties;
 
 /**
- * The one class of ours that the WARs of the EAR share. Its presence tells them that the server is
- * not the node's own: {@code dev.waggle.node.Hosting} and both {@code beans.xml} name it.
+ * The only Waggle class that the EAR's WARs share. Its presence means that they run on a shared
+ * application server: {@code dev.waggle.node.Hosting} and both {@code beans.xml} test for it.
  */
 public final class Hosted {
-  /** What the manager hands to the agent. Every application can read the system properties. */
+  /** Values from manager to agent. System properties would expose them to other applications. */
   public static final Properties HANDOVER = new Properties();
 
   private Hosted() {}

@@ -1,3 +1,3 @@
-/** What both WARs see only inside {@code waggle.ear}. */
+/** The class that both WARs share when they are deployed as {@code waggle.ear}. */
 @org.jspecify.annotations.NullMarked
 package dev.waggle.hosted;

@@ -3,7 +3,7 @@ package dev.waggle.up;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Settings as the script hands them on: {@code name=value}, checked by it. */
+/** Parses the {@code name=value} arguments that {@code bin/waggle} has validated. */
 public final class Arguments {
   private Arguments() {}
 

@@ -1,6 +1,6 @@
 package dev.waggle.up;
 
-/** Why something did not start, in one line that says what to do next. */
+/** A startup failure, with a one-line message that says what to do next. */
 public final class CannotStart extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,6 @@
 package dev.waggle.up;
 
-/**
- * What people see beside a node: standard error, one line each, as {@code bin/waggle} writes it.
- */
+/** Prints one-line messages to standard error, in the same format as {@code bin/waggle}. */
 public final class Console {
   private Console() {}
 

@@ -20,15 +20,15 @@ import java.util.logging.LogRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node's log, {@code DATA/log/server.0.log}, with two older files. Records that the disk does
- * not take wait in memory. The JDK's handler garbles them, and never logs again once a rotation has
- * failed. Thread-safe.
+ * The node's log, {@code DATA/log/server.0.log}, with two older files. Records that cannot be
+ * written are buffered in memory. The JDK's handler garbles them, and never logs again once a
+ * rotation has failed. Thread-safe.
  */
 public final class LogFile extends Handler {
   private static final int FILES = 3;
   private static final long FILE_BYTES = 10 << 20;
 
-  /** The first records of a fault say most, so later ones are dropped. */
+  /** The buffer's limit. Later records are dropped, since the first ones explain a fault best. */
   static final int WAITING_BYTES = 512 << 10;
 
   private static final Duration RETRY = Duration.ofSeconds(1);
@@ -42,10 +42,10 @@ public final class LogFile extends Handler {
   private boolean failing;
   private boolean closed;
 
-  /** Not a channel: a thread that logs while it is interrupted would close that. */
+  /** Not a FileChannel, which would close when an interrupted thread logs. */
   private @Nullable RandomAccessFile file;
 
-  /** For {@code logging.properties}. */
+  /** Called by the LogManager, because {@code logging.properties} names this handler. */
   public LogFile() throws ReflectiveOperationException {
     this(
         Path.of(System.getProperty("waggle.data.dir"), "log"),
@@ -122,7 +122,7 @@ public final class LogFile extends Handler {
     }
   }
 
-  /** Returns whether nothing is left to retry. */
+  /** Retries writing the buffered records. Returns whether none is left. */
   private synchronized boolean catchUp() {
     if (closed || !failing) {
       return true;
@@ -150,7 +150,7 @@ public final class LogFile extends Handler {
     }
   }
 
-  /** All of it or nothing. Its end is looked up each time: an operator may truncate the file. */
+  /** Appends a whole record or nothing. Seeks each time: an operator may truncate the file. */
   private void append(byte[] text) throws IOException {
     RandomAccessFile out = open();
     long end = out.length();
@@ -166,7 +166,7 @@ public final class LogFile extends Handler {
       try {
         out.setLength(end);
       } finally {
-        release(); // the operator may delete it to make room
+        release(); // so that deleting the file frees its space
       }
       throw e;
     }

@@ -13,29 +13,29 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The native ciphers and signatures (AWS-LC) under the JDK's own TLS. The JIT's first tier, with
- * which nodes run, does not use the processor's instructions for AES and SHA. Without them a leader
- * cannot send a large swarm its tables, or take all agents back after an election.
+ * Installs native ciphers and signatures (AWS-LC) for the JDK's TLS. Nodes run with the C1 JIT
+ * only, which does not use the CPU's AES and SHA instructions. Without those, a leader is too slow
+ * to send a large swarm its network tables, or to reconnect all agents after an election.
  */
 public final class NativeCrypto {
   private static final String PACKAGE = "com.amazon.corretto.crypto.provider.";
 
   private static final String GROUPS = "jdk.tls.namedGroups";
 
-  /** The JDK's own groups. It prefers X25519, which the library does not compute for it. */
+  /** The JDK's TLS groups, reordered: its first choice, X25519, would not run natively. */
   private static final String NATIVE_FIRST =
       "secp256r1,secp384r1,secp521r1,x25519,x448,ffdhe2048,ffdhe3072,ffdhe4096,ffdhe6144,ffdhe8192";
 
-  /** A later one may have better groups, which that list would turn off. */
+  /** A newer Java may have better groups, which {@link #NATIVE_FIRST} would disable. */
   private static final int LAST_KNOWN_JAVA = 25;
 
   private NativeCrypto() {}
 
   /**
-   * Makes it the JVM's first security provider.
+   * Installs the library as the JVM's first security provider.
    *
-   * @param lib has a directory for each architecture
-   * @return why the JDK's own providers stay; empty on success
+   * @param lib the directory with a subdirectory for each architecture
+   * @return why the library could not be installed; empty on success
    */
   public static Optional<String> install(Path lib) {
     // Keys come from the kernel's generator, which knows when a virtual machine was cloned.
@@ -45,7 +45,7 @@ public final class NativeCrypto {
       for (Path jar : jars.toList()) {
         path.add(jar.toUri().toURL());
       }
-      // Not on the class path: a signed jar has no place in the class archive.
+      // Not on the class path, because the CDS archive cannot hold classes of a signed jar.
       ClassLoader loader =
           new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
       Class<?> type = loader.loadClass(PACKAGE + "AmazonCorrettoCryptoProvider");
@@ -64,7 +64,7 @@ public final class NativeCrypto {
     }
   }
 
-  /** While the server starts, which needs no TLS for some seconds. */
+  /** Installs the library while the server starts, which needs no TLS for some seconds. */
   static void installInBackground(Path lib) {
     Thread thread =
         new Thread(

@@ -19,7 +19,7 @@ final class NativeTransport {
 
   private NativeTransport() {}
 
-  /** Takes it from an unpacked WAR, if that has it. Writes only what differs. */
+  /** Extracts the library from an unpacked WAR, if present. Writes only files that differ. */
   static void keep(Path war, Path data) {
     Path directory = data.resolve(DIRECTORY);
     try (DirectoryStream<Path> jars =
@@ -48,7 +48,7 @@ final class NativeTransport {
     }
   }
 
-  /** Half a library would crash the JVM. Without one, Netty unpacks its own. */
+  /** A partly written library would crash the JVM. If it is missing, Netty unpacks its own. */
   private static void discard(Path directory) {
     try {
       RunDirectory.delete(directory);

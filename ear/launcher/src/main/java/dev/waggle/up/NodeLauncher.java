@@ -16,16 +16,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main class of a node's JVM: checks what can be known to go wrong, gives the server a
- * directory of its own, and starts it on this thread. The server's libraries are this JVM's class
- * path, so that their classes come out of the class archive ({@code bin/waggle prepare}); nothing
- * here may need a library that the server has too.
+ * The main class of a node's JVM: runs the preflight checks, gives the server a directory of its
+ * own, and starts it on this thread. The server's libraries are this JVM's class path, so that
+ * their classes come out of the class archive ({@code bin/waggle prepare}); nothing here may need a
+ * library that the server has too.
  *
  * <p>Arguments: those of {@link Preflight}, {@code server=DIR}, where the build has unpacked the
  * server, {@code root=DIR}, the checkout or installation, {@code typed=COMMAND}, how its user calls
  * the script, {@code in-memory=PREFIX} for {@link RunDirectory#sweepMemory}, and {@code
- * archive=FILE}, the class archive that this start has to do without; then {@code --} and the
- * server's own. Exit status 1 and one line on standard error if the node cannot start.
+ * archive=FILE}, the class archive if it is missing; then {@code --} and the server's arguments.
+ * Exit status 1 and one line on standard error if the node cannot start.
  */
 public final class NodeLauncher {
   private static final String SERVER = "fish.payara.micro.impl.PayaraMicroImpl";
@@ -35,12 +35,12 @@ public final class NodeLauncher {
 
   private static final String LIBRARIES = "fish.payara.micro.UnpackDir";
 
-  /** What the server changes, or finds beside its libraries, in a directory of its own. */
+  /** The server's directories of which each run gets its own writable copy. */
   private static final List<String> OWN = List.of("config", "lib");
 
   private static final Pattern WAR = Pattern.compile("(.*/([a-z]+)\\.war)(:.*)");
 
-  /** After so long a leader has heard the announcement. If none has, the next one grants grace. */
+  /** Long enough for a leader to see the announcement. A later leader grants a grace period. */
   private static final int ANNOUNCED_SECONDS = 10;
 
   private NodeLauncher() {}
@@ -91,15 +91,15 @@ public final class NodeLauncher {
       Thread.currentThread().interrupt();
     } catch (CannotStart e) {
       Console.say(e.line());
-      // A start that was refused the data directory has no hook to remove it.
+      // If locking the data directory failed, no shutdown hook removes this directory.
       temporary.toFile().delete();
       System.exit(1);
     }
   }
 
   /**
-   * A fresh directory for one run: the server writes down what is deployed, and at a second start
-   * from the same directory would load each WAR twice.
+   * Creates a fresh root directory for this run. The server records its deployments there, so it
+   * would load each WAR twice if the directory were reused.
    */
   static Path rootDirectory(Path server, Path root) {
     try {
@@ -114,8 +114,8 @@ public final class NodeLauncher {
   }
 
   /**
-   * The server's arguments, with each {@code --deploy NAME.war:CONTEXT} unpacked. The new paths are
-   * relative to the data directory, in which the node runs: its own path may have a colon.
+   * Unpacks each {@code --deploy NAME.war:CONTEXT} and returns the rewritten arguments. The new
+   * paths are relative to the data (and working) directory, whose own path may contain a colon.
    */
   static String[] unpacked(String[] arguments, Path data, Path run) {
     String[] changed = arguments.clone();
@@ -130,7 +130,7 @@ public final class NodeLauncher {
     return changed;
   }
 
-  /** After an upgrade on a full disk the WAR goes where the run is: into memory. */
+  /** Unpacks into the data directory or, if the disk is full, the in-memory run directory. */
   private static Path unpack(Path war, String name, Path data, Path run) {
     Path kept = RunDirectory.APPLICATIONS.resolve(name);
     try {

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What can be known to go wrong before a node's server is started: a moment of checks spares five
- * seconds of waiting and a log to read. The node itself checks again what it needs.
+ * Checks the engine and the ports before the server starts, so that a mistake is reported at once,
+ * not five seconds later in a log. The node itself checks again what it needs.
  *
  * <p>Settings: {@code data=DIR}, {@code runtime=docker|process}, {@code engine=unix:///PATH}, and
  * if given to the node {@code listen=ADDR:PORT} and {@code raft-port=PORT}.
@@ -34,9 +34,7 @@ final class Preflight {
     this.settings = Map.copyOf(settings);
   }
 
-  /**
-   * @throws CannotStart if the node could not
-   */
+  /** Throws {@link CannotStart} if the engine or a port that the node needs is unavailable. */
   void check() {
     boolean member = isMember();
     if (!member && setting("runtime").filter("docker"::equals).isPresent()) {
@@ -45,10 +43,7 @@ final class Preflight {
     setting("listen").ifPresent(listen -> requireFree(listen, member));
   }
 
-  /**
-   * What would make {@code swarm init} fail. It is no reason to refuse: that command takes another
-   * port, too.
-   */
+  /** Warns if Docker's own swarm holds port 2377. Not fatal: {@code swarm init} takes any port. */
   Optional<String> warning() {
     return setting("listen").isEmpty()
             && !isMember()
@@ -72,7 +67,7 @@ final class Preflight {
     }
   }
 
-  /** By the text of the answer: the codec is not on a node's class path. */
+  /** Searches the response as text, because the launcher has no JSON codec. */
   private boolean engineManagesOn(int port) {
     try {
       LocalHttp engine = new LocalHttp(socketOf(setting("engine").orElseThrow()));
@@ -115,8 +110,8 @@ final class Preflight {
   }
 
   /**
-   * @param member whether an address that is gone is no reason to stay away: the node can be told
-   *     another one once it runs
+   * Requires both cluster ports to be free. A swarm {@code member} starts even if the machine has
+   * lost that address, because the running node can be given a new one.
    */
   private void requireFree(String listen, boolean member) {
     int colon = listen.lastIndexOf(':');
@@ -146,7 +141,7 @@ final class Preflight {
     }
   }
 
-  /** Why not is found out by trying: the system's words are in the machine's language. */
+  /** Test-binds the port. Finds a failure's cause by probing, as error texts are localized. */
   private void bindOnce(String option, InetAddress address, int port) {
     String where =
         (address instanceof Inet6Address ? "[%s]:%s" : "%s:%s")

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The notice that the API socket answers. It goes to systemd, so that {@code systemctl start}
- * returns when {@code docker} can be used. And it goes into {@code log/started-by}: the package's
- * purge deletes only a data directory that the package ran last. A refused start leaves no notice.
+ * Reports that the API socket answers. Notifies systemd, so that {@code systemctl start} returns
+ * when {@code docker} can be used. Also writes {@code log/started-by}: purging the package deletes
+ * a data directory only if the package was the last to run it. A failed start does neither.
  */
 final class ReadyNotice {
   private static final Duration STEP = Duration.ofMillis(100);
@@ -19,7 +19,7 @@ final class ReadyNotice {
   private ReadyNotice() {}
 
   /**
-   * Returns at once.
+   * Waits for the socket on a background thread.
    *
    * @param root the checkout or installation that runs the node
    * @param engine the address of the node's engine
@@ -52,7 +52,7 @@ final class ReadyNotice {
     try {
       Files.write(file, lines);
     } catch (IOException e) {
-      // A full disk stops no node, and without the file a purge keeps the data.
+      // A full disk must not stop the node. Without the file, a purge keeps the data.
     }
   }
 }

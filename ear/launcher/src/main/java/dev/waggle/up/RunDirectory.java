@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one run of a node writes, {@code DATA/tmp/NAME}, or a directory in memory if that disk is
- * full. Who else is alive is told by locks, which end with their process, and never by a process
- * id: in a container each node is process 1.
+ * The temporary directory of one run of a node: {@code DATA/tmp/NAME}, or in memory if that disk is
+ * full. Other running nodes are detected by file locks, which end with their process. Process ids
+ * would not work: in a container each node is process 1.
  */
 final class RunDirectory implements AutoCloseable {
   /** The {@link UnpackedWar}s in the data directory, which outlive a run. */
@@ -41,11 +41,11 @@ final class RunDirectory implements AutoCloseable {
   }
 
   /**
-   * Takes the place of the runs before this one: what a killed node left is removed.
+   * Locks the data directory and removes the files that killed runs left behind.
    *
    * @param data the node's data directory
-   * @param own this run's, in {@code tmp} there
-   * @return held until it is closed or unreachable
+   * @param own this run's temporary directory
+   * @return the lock's holder; closing or garbage-collecting it releases the lock
    * @throws CannotStart if another node runs in the data directory
    */
   static RunDirectory take(Path data, Path own) {
@@ -57,7 +57,7 @@ final class RunDirectory implements AutoCloseable {
         requireThere(own);
         Path applications = data.resolve(APPLICATIONS);
         if (!Files.isDirectory(applications, LinkOption.NOFOLLOW_LINKS)) {
-          delete(applications); // the lock does not cover where a link leads
+          delete(applications); // the lock does not cover a symlink's target
         }
         sweep(all, List.of(own, all.resolve(LOCK), applications));
         return new RunDirectory(held, own);
@@ -84,26 +84,26 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
-  /** In place, so that the file keeps its block. */
+  /** Overwrites in place, so that the file keeps its block on a full disk. */
   private static void writePid(FileChannel channel) {
     try {
       channel.truncate(
           channel.write(US_ASCII.encode(Long.toString(ProcessHandle.current().pid())), 0));
     } catch (IOException e) {
-      // A full disk stops no node, and only a message needs the number.
+      // A full disk must not stop the node. The pid is only used in an error message.
     }
   }
 
   /**
-   * The node's own lock is taken later, by the node. It is checked because of those that were
-   * started without this class. Closed again before that: closing would end the node's.
+   * Tests {@code DATA/lock}, to detect a node started without this launcher. The channel is closed
+   * before this node takes that lock, because closing it later would release the node's lock.
    */
   private static void requireNoOther(Path data) throws IOException {
     try (FileChannel channel =
         FileChannel.open(data.resolve(LOCK), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       requireLock(data, channel);
     } catch (NoSuchFileException e) {
-      // The first start here.
+      // No node has run in this directory yet.
     }
   }
 
@@ -126,7 +126,7 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
-  /** Of two that start at once, one sweeps what the other one is about to use. */
+  /** If two nodes start at once, one may delete the other's run directory as a leftover. */
   private static void requireThere(Path own) {
     if (!Files.isDirectory(own)) {
       throw new CannotStart(own + " is gone: another node started at the same time; try again");
@@ -144,9 +144,9 @@ final class RunDirectory implements AutoCloseable {
   }
 
   /**
-   * Removes what killed runs have left in memory. Other users may create such names there, too.
+   * Removes the in-memory directories of killed runs. Skips those that other users own.
    *
-   * @param prefix how the paths of this data directory's runs begin
+   * @param prefix the path prefix shared by all runs of this data directory
    */
   void sweepMemory(Path prefix) {
     try (DirectoryStream<Path> runs =
@@ -162,7 +162,7 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
-  /** Follows no link. */
+  /** Deletes a file tree without following symlinks. */
   static void delete(Path tree) throws IOException {
     if (Files.notExists(tree, LinkOption.NOFOLLOW_LINKS)) {
       return;
@@ -176,14 +176,14 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
-  /** Holds this until the JVM exits, and removes the directory then. */
+  /** Holds the lock until the JVM exits, and then removes the directory. */
   void holdUntilExit() {
-    own.toFile().deleteOnExit(); // before libraries mark their files in it
+    own.toFile().deleteOnExit(); // registered first, so deleted after the files in it
 
     Runtime.getRuntime().addShutdownHook(new Thread(this::markForDeletion, "run-directory"));
   }
 
-  /** The server is still stopping. The JVM deletes after all hooks, the last marked file first. */
+  /** Defers deletion until all shutdown hooks have run, as the server is still stopping. */
   private void markForDeletion() {
     try (Stream<Path> walked = Files.walk(own)) {
       walked.forEach(path -> path.toFile().deleteOnExit());
@@ -192,7 +192,7 @@ final class RunDirectory implements AutoCloseable {
     }
   }
 
-  /** Lets the next run in. */
+  /** Releases the lock. */
   @Override
   public void close() throws IOException {
     held.close();

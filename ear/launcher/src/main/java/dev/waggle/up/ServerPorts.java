@@ -14,26 +14,26 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * The choice of the server's loopback port. The kernel goes on translating published ports while
- * the node is stopped, so on such a port the gate's requests, with its secret, would reach a task.
+ * Chooses a loopback port for the server that no service publishes. NAT rules outlive a stopped
+ * node, so on a published port the gate's requests, with its secret, would reach a task.
  */
 final class ServerPorts {
 
-  /** The server tries so many ports from the one that it is given. */
+  /** The server tries this many consecutive ports, starting at the one that it is given. */
   private static final int BLOCK = 50;
 
   private static final int FIRST = 10_240;
 
-  /** They end below 30000, where the ports begin that the swarm chooses for services. */
+  /** The blocks end below 30000, where the dynamically published ports begin. */
   private static final int BLOCKS = 395;
 
-  /** The launcher has no JSON codec. */
+  /** A regular expression, because the launcher has no JSON codec. */
   private static final Pattern PUBLISHED = Pattern.compile("\"Published\":(\\d{1,5})[,}]");
 
   private ServerPorts() {}
 
   /**
-   * The first port of a block in which the node's last network table publishes none.
+   * Returns the start of a block that has no published port in the node's last network table.
    *
    * @param random where the search begins; nodes that start together get different blocks
    */
@@ -56,7 +56,7 @@ final class ServerPorts {
         .orElseGet(() -> anyFree(published).orElse(firsts[0]));
   }
 
-  /** For a swarm that publishes a port in each block. */
+  /** Searches all unprivileged ports, in case the swarm publishes a port in every block. */
   private static OptionalInt anyFree(BitSet published) {
     return IntStream.rangeClosed(1_024, 65_536 - BLOCK)
         .filter(first -> published.get(first, first + BLOCK).isEmpty())

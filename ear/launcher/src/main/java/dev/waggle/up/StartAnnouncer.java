@@ -16,15 +16,15 @@ import java.util.regex.Pattern;
 
 /**
  * Tells the leader that this node is starting, long before its server is up. The managers still
- * probe the port of the last process; this listens there and says {@code starting <node id> <boot
- * id>} to whoever connects. It needs no key, so it also works on a locked manager.
+ * probe the port of the previous process; this listens there and sends {@code starting <node id>
+ * <boot id>} on each connection. It needs no key, so it also works on a locked manager.
  */
 final class StartAnnouncer implements AutoCloseable {
 
   private static final Pattern LINE = Pattern.compile("([0-9a-z]+) (\\S+):([0-9]{4,5})\n");
   private static final Path BOOT_ID = Path.of(BootId.FILE);
 
-  /** A full queue drops probes, and a process that stands still would look like a dead machine. */
+  /** A full accept queue drops probes, so a stalled process would look like a dead machine. */
   private static final int BACKLOG = 4096;
 
   private final Optional<ServerSocket> listener;
@@ -33,7 +33,7 @@ final class StartAnnouncer implements AutoCloseable {
     this.listener = listener;
   }
 
-  /** Says nothing for a node that has had no session. Never keeps a node from starting. */
+  /** Starts listening, unless the node has never had a session. A failure only warns. */
   static StartAnnouncer open(Path data) {
     Matcher probe =
         LINE.matcher(read(data.resolve(AgentDirectory.NAME).resolve(AgentDirectory.PROBE)));
@@ -67,7 +67,7 @@ final class StartAnnouncer implements AutoCloseable {
     }
   }
 
-  /** On all addresses, since the advertised one may be a router's; a loopback swarm stays there. */
+  /** Binds all addresses, as the advertised one may be a router's, unless that is loopback. */
   private static ServerSocket listen(String host, int port) throws IOException {
     InetSocketAddress at =
         host.startsWith("127.") || host.equals("[::1]")
@@ -89,7 +89,7 @@ final class StartAnnouncer implements AutoCloseable {
       try (Socket guest = listener.accept()) {
         guest.getOutputStream().write(greeting.getBytes(US_ASCII));
       } catch (IOException e) {
-        // A bare probe hangs up without reading.
+        // A plain probe closes the connection without reading.
       }
     }
   }

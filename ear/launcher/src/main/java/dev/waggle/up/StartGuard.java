@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a server that came up without its node. Payara Micro calls itself ready and lives on though
- * a WAR could not be deployed, and then no code of the WAR is there to end it.
+ * Exits the JVM if the server started but the node did not. Payara Micro reports ready and keeps
+ * running when a WAR fails to deploy, and no code of that WAR can then stop it.
  */
 final class StartGuard {
   private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration STEP = Duration.ofMillis(100);
 
-  /** A server without its node has no use for so much of the processors within the limit. */
+  /** CPU time that counts as progress. An idle server uses less than this within the timeout. */
   private static final Duration WORK = Duration.ofSeconds(1);
 
   private final Path data;
@@ -24,11 +24,7 @@ final class StartGuard {
     this.limit = limit;
   }
 
-  /**
-   * To be called on the thread that is going to start the server.
-   *
-   * @param data the node's data directory
-   */
+  /** Starts watching. Must be called on the thread that will start the server. */
   static void watch(Path data) {
     Thread starter = Thread.currentThread();
     StartGuard guard = new StartGuard(data, SOCKET_TIMEOUT);
@@ -51,10 +47,10 @@ final class StartGuard {
   }
 
   /**
-   * Waits until the starting thread has ended, which is after all deployments, and then for the
-   * node's socket, as long as this process works on it: a busy machine lets it wait.
+   * Waits for the starting thread, which ends after all deployments, and then for the node's
+   * socket. CPU use by this process restarts the timeout, because a busy machine is slow.
    *
-   * @return whether it is there in time
+   * @return whether the socket appeared in time
    */
   boolean opensItsSocket(Thread starter) throws InterruptedException {
     starter.join();

@@ -23,7 +23,7 @@ import java.util.zip.ZipFile;
  * upgrade or a build never changes the classes of a running node.
  *
  * <p>Each start compares every file with the WAR's checksum of it, and writes only what differs. So
- * nothing needs an fsync or a marker, and no file's time counts: all versions have the same.
+ * nothing needs an fsync or a marker, and timestamps are ignored: they are equal in all versions.
  */
 final class UnpackedWar {
   private static final int BUFFER = 64 * 1024;
@@ -39,8 +39,7 @@ final class UnpackedWar {
   }
 
   /**
-   * Gives the directory the WAR's content and nothing else. The caller holds the {@link
-   * RunDirectory}.
+   * Makes the directory an exact copy of the WAR. The caller holds the {@link RunDirectory}.
    *
    * @throws CannotStart if the WAR is damaged or the directory cannot be written
    */
@@ -74,7 +73,7 @@ final class UnpackedWar {
     }
   }
 
-  /** Takes what it keeps out of the expected files and directories. */
+  /** Deletes files that differ from the WAR, and takes matching ones off the list to write. */
   private void keepWhatIsRight(Path path) throws IOException {
     ZipEntry entry = files.get(path);
     if (entry != null && matches(path, entry)) {
@@ -106,7 +105,7 @@ final class UnpackedWar {
         size += read;
       }
     } catch (IOException e) {
-      return false; // written again, or that fails with the reason
+      return false; // rewriting the file repairs it or reports the error
     }
     return size == entry.getSize() && sum.getValue() == entry.getCrc();
   }
@@ -117,7 +116,7 @@ final class UnpackedWar {
     }
     for (Map.Entry<Path, ZipEntry> file : files.entrySet()) {
       ZipEntry entry = file.getValue();
-      // ZipFile checks no sum, and the WARs are not compressed: any damage would pass.
+      // ZipFile does not verify CRCs, so damage to an uncompressed WAR would go unnoticed.
       CRC32 sum = new CRC32();
       try (InputStream in = new CheckedInputStream(zip.getInputStream(entry), sum)) {
         Files.copy(in, file.getKey());

@@ -28,16 +28,16 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** The checks of this machine's clock: against the managers', and against its own certificate. */
+/** Checks this machine's clock against the managers' clocks and the node's certificate. */
 final class Clocks {
   private static final String CLOCK = "clock";
   private static final String SYNCHRONIZE = "timedatectl set-ntp true";
   private static final int LIMIT_MILLIS = 5_000;
 
-  /** More than a slow answer can explain. */
+  /** A slow response cannot explain a difference of this size. */
   private static final Duration NOTICEABLE = Duration.ofSeconds(30);
 
-  /** Certificates are dated back by so much. */
+  /** Certificates are backdated by this much, so a smaller difference is only a warning. */
   private static final Duration TOLERATED = Duration.ofHours(24);
 
   private static final Set<String> DAEMONS = Set.of("systemd-timesyn", "chronyd", "ntpd", "ptp4l");
@@ -66,7 +66,7 @@ final class Clocks {
         : fail(CLOCK, text + ", so new certificates are refused", remedy);
   }
 
-  /** Where there is no manager to compare with. */
+  /** Checks that a time service runs. Used when there is no manager to compare with. */
   static Finding alone(Machine machine) {
     return machine
         .processes()
@@ -79,7 +79,7 @@ final class Clocks {
                 unknown(CLOCK, "no time service runs, and no other manager is known", SYNCHRONIZE));
   }
 
-  /** Empty outside a swarm, and on a manager with autolock. */
+  /** Checks the certificate's validity period. Empty outside a swarm, or under autolock. */
   static Optional<Finding> certificate(Path data) {
     try {
       Optional<NodeCredentials> held = new NodeDirectory(data).credentials();
@@ -112,7 +112,7 @@ final class Clocks {
         : ok(CLOCK, "the node's certificate is valid until " + until);
   }
 
-  /** The date of the answer that a cluster port gives to anybody. */
+  /** Reads the manager's time from the Date header of an unauthenticated request. */
   private static Instant timeOf(Endpoint manager) throws IOException, GeneralSecurityException {
     SSLContext tls = SSLContext.getInstance("TLS");
     tls.init(null, new TrustManager[] {new AnyServer()}, null);
@@ -134,8 +134,8 @@ final class Clocks {
   }
 
   /**
-   * A check that passes all: a wrong clock is just what makes a real one fail. Nothing secret is
-   * sent, and the date is only printed.
+   * Trusts any server, because a wrong clock would make verification fail. Nothing secret is sent,
+   * and the date is only printed.
    */
   private static final class AnyServer implements X509TrustManager {
     @Override

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** The check of the data directory's file system. */
+/** Checks the free space and fsync latency of the data directory's file system. */
 final class Disk {
   private static final String DISK = "disk";
   private static final long TOO_LITTLE_MB = 200;
@@ -31,7 +31,7 @@ final class Disk {
 
   private Disk() {}
 
-  /** Leaves nothing behind, and does not create the directory. */
+  /** Checks the directory or its nearest existing parent. Leaves no file behind. */
   static Finding check(Path data) {
     Path place = data;
     while (!Files.exists(place) && place.getParent() != null) {
@@ -84,7 +84,7 @@ final class Disk {
         : ok(DISK, free + ", " + fsync);
   }
 
-  /** The median. The file has no name while it is written, so a node that starts never sees it. */
+  /** Returns the median. The file is unlinked on open, so a starting node never sees it. */
   private static long fsyncMillis(Path place) throws IOException {
     long[] nanos = new long[SYNCS];
     try (FileChannel file =

@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A probe that a firewall of this machine has dropped, as {@code nft monitor trace} tells it.
+ * A probe packet that a local firewall dropped, parsed from {@code nft monitor trace}.
  *
- * @param table with its family
- * @param rule empty for the chain's policy
+ * @param table the nftables family and table, such as {@code ip filter}
+ * @param rule the rule that dropped the packet; empty if the chain's policy did
  */
 record DroppedPacket(String table, String chain, Optional<String> rule, String packet) {
   private static final Pattern LINE =
@@ -29,7 +29,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
   private static final String TO_BRIDGES = "oifname \"wb-*\"";
   private static final String ZONE = "--zone=trusted --add-interface=wb-+";
 
-  /** The resolvers' ports, and the one at which the host refuses the other machines' probes. */
+  /** Port 0, where the host refuses other machines' probes, and the DNS resolvers' ports. */
   private static final String HOST_PORTS = "0,61053-65535";
 
   static List<DroppedPacket> in(List<String> trace) {
@@ -87,7 +87,7 @@ record DroppedPacket(String table, String chain, Optional<String> rule, String p
         ZONE);
   }
 
-  /** A rule may well be meant for the probe's port. A line ahead of it must open nothing else. */
+  /** A drop rule may be deliberate, so the remedy exempts only traffic between overlays. */
   private Finding ofConnect() {
     List<String> forNft =
         rule.isPresent()

@@ -14,9 +14,7 @@ import java.net.NetworkInterface;
 record Endpoint(String host, int port) {
   static final int CLUSTER_PORT = 2377;
 
-  /**
-   * Of {@code HOST}, {@code HOST:PORT} or {@code [HOST]:PORT}; without a port, the cluster port.
-   */
+  /** Parses {@code HOST}, {@code HOST:PORT} or {@code [HOST]:PORT}. The default port is 2377. */
   static Endpoint of(String text) {
     boolean hasPort = text.matches("(\\[.*]|[^:]*):\\d{1,5}");
     int colon = hasPort ? text.lastIndexOf(':') : text.length();

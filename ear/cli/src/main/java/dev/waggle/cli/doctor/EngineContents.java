@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The checks of the engine's disks and plugins. {@link Software} reports a silent engine. */
+/** Checks the engine's disks and plugins. {@link Software} reports an unresponsive engine. */
 final class EngineContents {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

@@ -7,8 +7,8 @@ import java.util.Optional;
  * The result of one check.
  *
  * @param subject what was checked, or the name of another node
- * @param remedy lines to type
- * @param unanswered present if it is about another machine's port, from which nothing came back
+ * @param remedy shell commands that fix or investigate the problem
+ * @param unanswered present if the check probed another machine's port and got no response
  */
 record Finding(
     Level level,
@@ -19,7 +19,7 @@ record Finding(
   /**
    * A port that did not answer.
    *
-   * @param noRoute whether the kernel found no way to its machine
+   * @param noRoute whether the kernel found no route to the machine
    */
   record Unanswered(String port, boolean noRoute) {}
 
@@ -31,10 +31,9 @@ record Finding(
     return new Finding(level, subject, text, remedy, Optional.of(new Unanswered(port, noRoute)));
   }
 
-  /** How bad it is. */
   enum Level {
     OK,
-    /** It cannot be checked from here. That is never shown as ok. */
+    /** The check cannot run from this machine or as this user. Never shown as ok. */
     UNKNOWN,
     WARN,
     FAIL
@@ -56,7 +55,7 @@ record Finding(
     return new Finding(Level.FAIL, subject, text, List.of(remedy));
   }
 
-  /** A word for a line to type: a shell reads it as it is. */
+  /** Quotes a value as one shell word. */
   static String quoted(Object word) {
     String text = word.toString();
     return text.matches("[\\w./:@%+=,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";

@@ -24,12 +24,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a data directory knows of its swarm. It needs no leader, and no running node.
+ * The swarm as recorded in a data directory. Reading it needs no leader and no running node.
  *
- * @param managers without this node
- * @param table the running agent's, else the last one that it put into effect
+ * @param managers the managers other than this node
+ * @param table the running agent's network table, or else the last one that it applied
  * @param inEffect the networks that this machine has set up
- * @param damage why the identity cannot be read
+ * @param damage why the node's identity cannot be read
  */
 record KnownSwarm(
     Optional<NodeIdentity> self,
@@ -61,7 +61,7 @@ record KnownSwarm(
       return none(Optional.empty());
     }
     NodeIdentity identity = self.get();
-    // A worker's identity has only the managers of its last certificate.
+    // A worker's identity lists the managers as of its last certificate, so it may be stale.
     List<ManagerAddress> told =
         identity.seat().isPresent() ? List.of() : new AgentDirectory(data).managers();
     NetworkTable kept = kept(data);
@@ -94,7 +94,7 @@ record KnownSwarm(
     }
   }
 
-  /** Also if it is not known of which swarm. */
+  /** Returns whether the node is in a swarm. An unreadable identity counts as membership. */
   boolean isMember() {
     return self.isPresent() || damage.isPresent();
   }
@@ -103,7 +103,7 @@ record KnownSwarm(
     return self.flatMap(NodeIdentity::seat).isPresent();
   }
 
-  /** Empty on a worker, which needs none. */
+  /** Returns a manager's Raft address. Empty on a worker, which does not use Raft. */
   Optional<Endpoint> raftOf(NodeId manager) {
     return self.flatMap(NodeIdentity::seat).map(RaftSeat::voters).orElse(List.of()).stream()
         .filter(voter -> voter.raftId().startsWith(manager.value() + "."))
@@ -119,9 +119,7 @@ record KnownSwarm(
     return table.networks().stream().mapToInt(NetworkRow::port).findFirst().orElse(DATA_PATH_PORT);
   }
 
-  /**
-   * Whether a container on that node is on a network of this kind, so that the node has set it up.
-   */
+  /** Returns whether the node has a container on an encrypted (or unencrypted) overlay. */
   boolean hasContainer(NodeId node, boolean encrypted) {
     List<NetworkRow> networks =
         table.networks().stream().filter(row -> row.encrypted() == encrypted).toList();

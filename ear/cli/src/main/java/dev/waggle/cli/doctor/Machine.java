@@ -20,13 +20,13 @@ import java.util.stream.Stream;
 /**
  * The files and programs of the machine that is checked.
  *
- * @param root where its {@code proc} and {@code lib} are
- * @param path the directories of its programs
+ * @param root the directory that holds {@code proc} and {@code lib}
+ * @param path the directories to search for programs
  */
 record Machine(Path root, List<Path> path) {
   private static final long LIMIT_SECONDS = 20;
 
-  /** With the directories in which the agent searches for programs. */
+  /** Returns this machine, with the same program search path as the agent uses. */
   static Machine local() {
     String path = Optional.ofNullable(System.getenv("PATH")).orElse("/usr/bin:/bin");
     return new Machine(
@@ -37,10 +37,10 @@ record Machine(Path root, List<Path> path) {
             .toList());
   }
 
-  /** Empty if it cannot be read. */
+  /** Returns the file's text, or an empty string if it cannot be read. */
   String read(String file) {
     try (var in = Files.newInputStream(root.resolve(file))) {
-      // In one piece: a setting of the kernel is empty for all but the first read.
+      // A sysctl file returns data only on the first read, so read it in one call.
       return new String(in.readNBytes(1 << 20), UTF_8).strip();
     } catch (IOException e) {
       return "";
@@ -57,7 +57,7 @@ record Machine(Path root, List<Path> path) {
     return names == null ? List.of() : List.of(names);
   }
 
-  /** The directories of its processes. */
+  /** Returns the {@code proc/PID} directory of each process. */
   Stream<String> processes() {
     return list("proc").stream().filter(name -> name.matches("\\d+")).map(pid -> "proc/" + pid);
   }
@@ -68,12 +68,11 @@ record Machine(Path root, List<Path> path) {
         .anyMatch(line -> line.matches("Uid:\\s+\\d+\\s+0\\s.*"));
   }
 
-  /** Whether a network device has a name that begins so. */
   boolean hasDevice(String prefix) {
     return read("proc/self/net/dev").lines().anyMatch(line -> line.strip().startsWith(prefix));
   }
 
-  /** The command that installs these programs here. */
+  /** Returns the command that installs these programs on this Linux distribution. */
   String install(List<String> programs) {
     return Distribution.of(this::read).install(programs);
   }
@@ -82,12 +81,12 @@ record Machine(Path root, List<Path> path) {
     return path.stream().map(dir -> dir.resolve(name)).filter(Files::isExecutable).findFirst();
   }
 
-  /** Runs a program. Returns its complaint; empty if it succeeded. */
+  /** Runs a program and returns its error message; empty if it succeeded. */
   Optional<String> refusal(List<String> command, String input) {
     return run(command, input).complaint();
   }
 
-  /** What a program prints; empty if it fails. */
+  /** Runs a program and returns its standard output; empty if it failed. */
   String output(List<String> command) {
     return run(command, "").output();
   }
@@ -122,7 +121,7 @@ record Machine(Path root, List<Path> path) {
   private static Ended ended(Process process, String input)
       throws IOException, InterruptedException, ExecutionException, TimeoutException {
     try {
-      // Read meanwhile: a long listing would fill the pipe.
+      // Read concurrently, because a long listing would fill the pipe.
       FutureTask<byte[]> output = new FutureTask<>(process.getInputStream()::readAllBytes);
       Threads.daemon("waggle-doctor-pipe", output).start();
       feed(process, input);
@@ -143,7 +142,7 @@ record Machine(Path root, List<Path> path) {
     try (OutputStream in = process.getOutputStream()) {
       in.write(input.getBytes(UTF_8));
     } catch (IOException e) {
-      return; // it has ended early, and its status says why
+      return; // the process exited early; its exit status reports the failure
     }
   }
 }

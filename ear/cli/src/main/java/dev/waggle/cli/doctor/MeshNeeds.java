@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The checks of what mesh mode needs: programs, kernel modules and settings. */
+/** Checks the prerequisites of mesh mode: programs, kernel modules and sysctl settings. */
 final class MeshNeeds {
   private static final String KERNEL = "kernel";
   private static final String SETTINGS = "settings";
@@ -74,7 +74,7 @@ final class MeshNeeds {
           .ifPresent(findings::add);
     }
     if (!machine.has("proc/sys/net/bridge")) {
-      // Not loaded here: it sends the frames of all bridges to the firewall.
+      // Only a dry run: loading the module would send all bridged frames to the firewall.
       lack("br_netfilter", machine.refusal(List.of("modprobe", "--dry-run", "br_netfilter"), ""))
           .ifPresent(findings::add);
     }
@@ -118,7 +118,7 @@ final class MeshNeeds {
         : warn("programs", "encrypted networks need WireGuard", machine.install(missing));
   }
 
-  /** The node sets what it needs, so only what it cannot set or does not own is wrong. */
+  /** Reports only the sysctl settings that the node cannot set or does not manage. */
   private List<Finding> settings() {
     List<Finding> findings = new ArrayList<>();
     String forward = "proc/sys/net/ipv4/ip_forward";

@@ -9,13 +9,13 @@ import java.util.Optional;
 /**
  * The options of the node that is checked.
  *
- * @param values by their names in {@code waggle node}
+ * @param values the values, keyed by their option names in {@code waggle node}
  * @param hasProcess whether a JVM runs on its data directory
  */
 record NodeOptions(Path data, Map<String, String> values, boolean hasProcess) {
   private static final String SETTING = "-Dwaggle.";
 
-  /** Those that are given, and for the others those of the node that runs. */
+  /** Merges the given options over those of the running node, if there is one. */
   static NodeOptions of(Machine machine, Path data, Map<String, String> given) {
     Optional<List<String>> running =
         machine

@@ -15,20 +15,18 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The check that nothing else holds the ports which the node will need. */
+/** Checks that the ports which the node needs are free. */
 record OwnPorts(Machine machine, NodeOptions options, KnownSwarm swarm) {
   private static final String PORTS = "ports";
 
-  /**
-   * @param running whether the node runs
-   */
+  /** Checks the ports, except those that a {@code running} node holds itself. */
   List<Finding> check(boolean running) {
     Map<String, Endpoint> tcp = tcp(running);
     List<Finding> findings = new ArrayList<>();
     tcp.forEach((option, at) -> bindFailure(option, at).ifPresent(findings::add));
     List<String> checked =
         new ArrayList<>(tcp.values().stream().map(at -> at.port() + "/tcp").toList());
-    // The node's own devices hold these, also while it is stopped.
+    // The node's VXLAN and WireGuard devices hold the UDP ports, even while the node is stopped.
     if (options.usesMesh() && !machine.hasDevice("wx-")) {
       checked.add(swarm.dataPathPort() + "/udp");
       if (isBound(swarm.dataPathPort())) {
@@ -48,7 +46,7 @@ record OwnPorts(Machine machine, NodeOptions options, KnownSwarm swarm) {
         : findings;
   }
 
-  /** By the option that chooses each. A running node binds its cluster ports when it joins. */
+  /** Returns the TCP ports by option name. A node binds cluster ports only when it joins. */
   private Map<String, Endpoint> tcp(boolean running) {
     Map<String, Endpoint> ports = new LinkedHashMap<>();
     Optional<NodeIdentity> self = swarm.self();
@@ -97,7 +95,7 @@ record OwnPorts(Machine machine, NodeOptions options, KnownSwarm swarm) {
     }
   }
 
-  /** Read, not tried: a trial could take the port from a node that needs it just then. */
+  /** Reads /proc, because a test bind could take the UDP port just when a node needs it. */
   private boolean isBound(int port) {
     return Stream.of("udp", "udp6")
         .flatMap(table -> machine.read("proc/self/net/" + table).lines())

@@ -14,7 +14,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/** The probes of another machine's ports: a bare connect, or a datagram of one byte. */
+/** Probes another machine's ports with a TCP connect or a one-byte datagram. */
 final class Probes {
   /** Long enough for two lost SYNs. */
   private static final int CONNECT_MILLIS = 3_500;
@@ -24,16 +24,16 @@ final class Probes {
 
   private static final int DATAGRAMS = 3;
 
-  /** What came back. */
+  /** The result of a probe. */
   enum Echo {
     ACCEPTED,
-    /** The machine says that nothing listens. A plain REJECT rule says the same. */
+    /** Nothing listens on the port, or a plain REJECT rule matched. */
     REFUSED,
     /** No route, no answer to ARP, or a firewall's {@code admin-prohibited}. */
     UNREACHABLE,
     SILENCE,
     NO_SUCH_HOST,
-    /** This machine did not send it. */
+    /** This machine could not send the probe. */
     NOT_SENT;
 
     boolean isAnswer() {
@@ -74,7 +74,7 @@ final class Probes {
   }
 
   private static Echo datagram(DatagramSocket socket) throws IOException {
-    socket.send(new DatagramPacket(new byte[1], 1)); // a connected socket sends no empty one
+    socket.send(new DatagramPacket(new byte[1], 1)); // an empty datagram would not be sent
     try {
       socket.receive(new DatagramPacket(new byte[1], 1));
       return Echo.ACCEPTED;
@@ -83,7 +83,7 @@ final class Probes {
     }
   }
 
-  /** By the type: the system's words are in the machine's language. */
+  /** Classifies by exception type, because the system's error messages are localized. */
   private static Echo of(IOException failure) {
     if (failure instanceof ConnectException || failure instanceof PortUnreachableException) {
       return Echo.REFUSED;
@@ -97,7 +97,7 @@ final class Probes {
     return failure instanceof NoRouteToHostException ? Echo.UNREACHABLE : Echo.NOT_SENT;
   }
 
-  /** The address that the other machine sees, unless a NAT is between. Nothing is sent. */
+  /** Returns the source address of the route to {@code to}, before any NAT. Sends nothing. */
   static Optional<String> sourceTowards(Endpoint to) {
     try {
       return Routing.source(to.address().getAddress())

@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The checks of the ports that this machine must reach on the others.
+ * Checks the ports that this machine must reach on other machines.
  *
- * <p>Nobody answers a datagram to VXLAN or WireGuard. So where both machines have a network, the
- * check is the agent's own: a connect through it, which the other kernel refuses.
+ * <p>VXLAN and WireGuard never answer a probe datagram. So if both machines have a network, this
+ * connects through it, as the agent does. A refusal from the remote kernel proves the path.
  *
  * @param peers managers that the operator names
  * @param idle whether it is known that no machine of the swarm has an overlay set up
@@ -28,7 +28,7 @@ record Reachability(
     Machine machine, KnownSwarm swarm, List<Endpoint> peers, boolean mesh, boolean idle) {
   static final int TUNNEL_PORT = 51871;
 
-  /** The address of every overlay's bridge, and the first one of the tunnel's subnet. */
+  /** The address of every overlay's bridge. */
   static final String BRIDGE = "169.254.187.2";
 
   private static final long TUNNEL = Ipv4.number("198.19.0.0");
@@ -36,7 +36,7 @@ record Reachability(
   private static final String OVERLAYS = "overlay networks";
   private static final String ENCRYPTED = "encrypted networks";
 
-  /** Each blocks for a few seconds at most. */
+  /** Returns the checks to run. Each blocks for a few seconds at most. */
   List<Supplier<Finding>> checks() {
     List<Supplier<Finding>> checks = new ArrayList<>();
     for (ManagerAddress manager : swarm.managers()) {
@@ -86,7 +86,7 @@ record Reachability(
     return () -> verdicts(name, at).listener(purpose, Probes.tcp(Optional.empty(), at));
   }
 
-  /** It is not known whether this machine will be a manager, nor whether that is the port. */
+  /** Only warns, because the Raft port is a guess and this machine may join as a worker. */
   private Finding raftOfStranger(Endpoint peer) {
     Endpoint raft = peer.withPort(Math.min(peer.port() + 1, 65_535));
     Finding found = listener(peer.host(), raft, "Raft by default, only for managers").get();
@@ -131,7 +131,7 @@ record Reachability(
     return datagram(verdicts, encrypted, hasIt ? Listens.YES : perhaps);
   }
 
-  /** Empty if this machine has no such network. Its rules let only root send into one. */
+  /** Connects through an overlay or the tunnel. Empty without such a network, or without root. */
   private Optional<Probes.Echo> through(NodeRow other, boolean encrypted) {
     Optional<NodeRow> self = swarm.self().flatMap(identity -> swarm.row(identity.nodeId()));
     if (self.isEmpty() || !machine.isRoot()) {
@@ -170,7 +170,7 @@ record Reachability(
     return Ipv4.text(TUNNEL + node.number());
   }
 
-  /** A swarm may never want an encrypted network, so that port only warns until it is used. */
+  /** Probes a UDP port. A blocked WireGuard port only warns until a network uses it. */
   private static Finding datagram(Verdicts verdicts, boolean encrypted, Listens listens) {
     return verdicts.datagram(
         encrypted ? ENCRYPTED : OVERLAYS,

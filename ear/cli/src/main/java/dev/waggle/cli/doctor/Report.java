@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** The findings as text: one line each, and the lines to type below it. */
+/** Formats the findings: one line each, followed by the commands of its remedy. */
 record Report(List<Finding> findings) {
   boolean hasFailures() {
     return count(Level.FAIL) > 0;

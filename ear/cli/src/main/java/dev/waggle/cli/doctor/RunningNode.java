@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the node on this machine says of itself and, if it is a manager, of the others. */
+/** Checks the status that the local node reports for itself and, on a manager, for all nodes. */
 final class RunningNode {
   private static final String NODE = "node";
 
@@ -153,7 +153,7 @@ final class RunningNode {
     return findings;
   }
 
-  /** What a worker's agent finds wrong with its networks. Only the node's user may query it. */
+  /** Returns the network problems that a worker's agent reports. Needs the node's user. */
   private List<String> troubles() {
     try {
       HttpAnswer answer =
@@ -166,7 +166,7 @@ final class RunningNode {
     }
   }
 
-  /** Each node's status has what its own agent found, such as a peer that it cannot reach. */
+  /** Checks each node's status, which includes its agent's errors, such as unreachable peers. */
   private List<Finding> nodes() {
     List<Listed> nodes;
     try {

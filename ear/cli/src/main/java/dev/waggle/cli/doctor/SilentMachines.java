@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 
-/** One finding for a member that seems to be off, in place of a firewall rule for each port. */
+/** Merges the per-port findings about a node that seems to be powered off into one finding. */
 final class SilentMachines {
   private SilentMachines() {}
 
@@ -24,7 +24,7 @@ final class SilentMachines {
     return merged;
   }
 
-  /** Silence alone is not enough: a firewall that drops everything looks the same. */
+  /** Timeouts alone do not show that a machine is off: a firewall may drop everything. */
   private static Optional<Finding> off(List<Finding> same, KnownSwarm swarm) {
     List<Unanswered> ports = same.stream().flatMap(one -> one.unanswered().stream()).toList();
     List<NodeRow> named =

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The checks of Java, the application server, the engine and the {@code docker} command. */
+/** Checks Java, the application server, the engine and the {@code docker} command. */
 final class Software {
   private static final Duration LIMIT = Duration.ofSeconds(15);
   private static final int OLDEST_ENGINE = 20;
@@ -34,7 +34,7 @@ final class Software {
 
   private Software() {}
 
-  /** The script has refused a Java before 17. */
+  /** Checks the architecture. {@code bin/waggle} has already rejected a Java older than 17. */
   static Finding java(int version, String arch) {
     if (!Set.of("amd64", "aarch64").contains(arch)) {
       return fail("java", "a node needs a Java for x86_64 or aarch64, not " + arch, "uname -m");
@@ -43,10 +43,10 @@ final class Software {
   }
 
   /**
-   * The build decides which server runs, and a newer Java does not change that.
+   * Checks the Payara version. It is fixed at build time, so a newer Java does not change it.
    *
    * @param payara the major version of the server that was built in
-   * @param rebuilds whether this is a clone, which builds the server that suits its Java
+   * @param rebuilds whether this is a git clone, which builds the server that suits its Java
    */
   static Finding server(Machine machine, int payara, int java, boolean rebuilds) {
     String server = "Payara Micro " + payara;

@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The check that this machine's containers resolve names and reach tasks. The host's own probes
- * take other ways through a firewall, so these start in a container's network namespace.
+ * Checks that this machine's containers resolve names and reach tasks. Packets from the host pass
+ * other firewall chains, so these probes start in a container's network namespace.
  */
 record TaskPaths(Machine machine, KnownSwarm swarm) {
   static final String SUBJECT = "firewall";
@@ -36,7 +36,7 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
     }
   }
 
-  /** None without root, or without a container on an overlay. */
+  /** Returns no findings without root, or if no local container is on an overlay. */
   List<Finding> check() {
     List<Probe> probes = machine.isRoot() && machine.hasDevice("wb-") ? probes() : List.of();
     if (probes.isEmpty()) {
@@ -72,7 +72,7 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
                             : " and reach tasks"))));
   }
 
-  /** Only a warning: a container may have ended meanwhile, or have a firewall of its own. */
+  /** Only warns, because the container may have exited, or have a firewall of its own. */
   private Finding unanswered(Probe probe) {
     String next =
         swarm.table().members().stream()
@@ -114,14 +114,14 @@ record TaskPaths(Machine machine, KnownSwarm swarm) {
     Stream<MemberRow> serving =
         swarm.table().members().stream()
             .filter(member -> member.duty() == MemberRow.Duty.SERVING && !member.isLease());
-    if (network.ingress()) { // it leads only to published ports
+    if (network.ingress()) { // the ingress network reaches only published ports
       return serving
           .flatMap(member -> member.ports().stream())
           .filter(port -> port.protocol() == PortProtocol.TCP && port.published() != DNS)
           .limit(1)
           .map(port -> new Probe(pid, network, network.gateway(), port.published()));
     }
-    // Two, because one may be the container itself.
+    // Probe two tasks, because one may be the probing container itself.
     List<Probe> probes =
         serving
             .sorted(Comparator.comparing(this::isHere))

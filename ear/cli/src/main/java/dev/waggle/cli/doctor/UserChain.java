@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The check of the operator's rules in {@code DOCKER-USER}. An engine with the firewall backend
- * nftables creates no jump to that chain, and an earlier one lasts only until the next boot.
+ * Checks that the operator's rules in {@code DOCKER-USER} apply. An engine with the nftables
+ * backend creates no jump to that chain, and a leftover jump lasts only until the next boot.
  */
 final class UserChain {
   private static final String FIREWALL = "firewall";
 
-  /** Not the node's own, which only its networks take, and only while it runs. */
+  /** Ignores Waggle's own jump, which covers only its networks and only while the node runs. */
   private static final String JUMP = "-A (?!.*--comment waggle ).* -[jg] DOCKER-USER";
 
   private static final String CURE =
@@ -18,7 +18,7 @@ final class UserChain {
 
   private UserChain() {}
 
-  /** Empty if there are no such rules, or this user may not list them. */
+  /** Returns empty if the chain has no rules, or this user may not list them. */
   static Optional<Finding> check(Machine machine) {
     List<String> rules = machine.output(List.of("iptables", "-w", "-S")).lines().toList();
     if (rules.stream().noneMatch(rule -> rule.matches("-A DOCKER-USER (?!-j RETURN$).*"))) {
@@ -64,7 +64,7 @@ final class UserChain {
     List<String> earlier = forward.stream().takeWhile(rule -> !rule.matches(JUMP)).toList();
     return earlier.size() < forward.size()
         && earlier.stream()
-            // What has taken the node's own jump may be accepted.
+            // An ACCEPT is fine if a rule with the same match jumps to DOCKER-USER.
             .filter(rule -> !earlier.contains(rule.replaceFirst("\\S+$", "DOCKER-USER")))
             .anyMatch(rule -> rule.matches(".* (-j DOCKER\\S*|--comment waggle -j ACCEPT)"));
   }

@@ -6,14 +6,13 @@ import dev.waggle.model.net.Ipv6;
 import java.util.List;
 
 /**
- * The meaning of what a port of another machine answers, and the line that opens the port.
+ * Turns the probe results for a remote port into findings, with the command that opens the port.
  *
- * @param name of the other node
- * @param firewall the program that this machine has, and so probably the other
- * @param source this machine's address as the other one sees it
+ * @param name the other node's name
+ * @param firewall this machine's firewall tool, which the other machine probably uses too
+ * @param source this machine's address as the other machine sees it
  */
 record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
-  /** A program that opens ports. */
   enum Firewall {
     FIREWALLD,
     UFW,
@@ -27,14 +26,14 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     }
   }
 
-  /** Whether the other machine has something on a UDP port. If it has, it never answers. */
+  /** Whether the other machine listens on a UDP port. If so, probes get no response. */
   enum Listens {
     YES,
     NO,
     PERHAPS
   }
 
-  /** A port on which a manager must listen. */
+  /** Reports on a TCP port on which a manager must listen. */
   Finding listener(String purpose, Echo echo) {
     String port = at + "/tcp (" + purpose + ")";
     if (echo == Echo.ACCEPTED) {
@@ -50,7 +49,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     return closed(Level.FAIL, "tcp", port, echo, open("tcp", Integer.toString(at.port())));
   }
 
-  /** The port by which managers tell a stopped node from a dead machine. */
+  /** Reports on the port that managers probe to tell a stopped node from a dead machine. */
   Finding probe(Echo echo) {
     return echo.isAnswer()
         ? Finding.ok(name, at.host() + " answers the managers' probes")
@@ -62,12 +61,12 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
             there(reset()));
   }
 
-  /** A connect through an overlay or the tunnel has crossed the UDP port both ways. */
+  /** Reports that a TCP connect through an overlay or the tunnel got a response. */
   Finding carries(String purpose) {
     return Finding.ok(name, at + "/udp (" + purpose + ") carries traffic");
   }
 
-  /** Only a datagram has. */
+  /** Reports that a datagram through the overlay got a response, but a TCP connect did not. */
   Finding blockedBehind(String purpose) {
     return Finding.fail(
         name,
@@ -78,7 +77,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
         there("waggle doctor"));
   }
 
-  /** Nothing has, although both machines have the network. */
+  /** Reports that no probe got a response, although both machines have the network. */
   Finding carriesNothing(String purpose) {
     return Finding.fail(
             name,
@@ -92,9 +91,9 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
   }
 
   /**
-   * A bare datagram, where no traffic can be sent through the port.
+   * Reports on a datagram sent directly to the UDP port, when no network exists to test it with.
    *
-   * @param ifBlocked how bad a blocked port is
+   * @param ifBlocked the severity of a blocked port
    */
   Finding datagram(String purpose, Echo echo, Listens listens, Level ifBlocked) {
     String port = at + "/udp (" + purpose + ")";
@@ -160,7 +159,7 @@ record Verdicts(String name, Endpoint at, Firewall firewall, String source) {
     };
   }
 
-  /** A reset is answer enough, so no port needs to be opened. */
+  /** Returns a rule that rejects probes with a TCP reset, which proves the machine alive. */
   private String reset() {
     boolean six = Ipv6.is(source);
     return switch (firewall) {

@@ -11,13 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * One of Docker's networks with the subnets that it can have here, and what to say of the others.
- */
+/** A Docker network reduced to the subnets that can be imported, with notes on the rest. */
 record CarriedPools(NetworkInspect network, List<String> notes) {
-  /**
-   * @param all the networks of both swarms
-   */
+  /** Drops the subnets that do not fit. {@code all} holds the networks of both swarms. */
   static CarriedPools of(NetworkInspect old, List<NetworkInspect> all) {
     if (!NetworkSteps.isOverlay(old) || (old.ipam().pools().isPlain() && !old.enableIpv6())) {
       return new CarriedPools(old, List.of());
@@ -38,7 +34,7 @@ record CarriedPools(NetworkInspect network, List<String> notes) {
     }
     for (IpamConfig pool : old.ipam().pools().configs()) {
       if (pool.isIpv6()) {
-        continue; // each of Docker's engines chooses one for itself
+        continue; // in Docker, each engine picks its own IPv6 subnet
       }
       kept.add(pool);
       Optional<Subnet> span = new OverlayPools(kept).span();

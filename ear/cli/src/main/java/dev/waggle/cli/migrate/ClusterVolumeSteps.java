@@ -19,15 +19,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The cluster volumes. No data is copied: a CSI plugin must answer the same name and options with
- * the same storage.
+ * Plans the import of cluster volumes. No data is copied: a CSI plugin must return the same storage
+ * for the same name and options.
  */
 final class ClusterVolumeSteps {
   private ClusterVolumeSteps() {}
 
-  /**
-   * @param earlier the steps for secrets, among others
-   */
+  /** Returns a step per volume. {@code earlier} must include the steps for secrets. */
   static List<Step> of(Inventory docker, Inventory here, List<Step> earlier) {
     return docker.volumes().stream()
         .map(
@@ -40,7 +38,7 @@ final class ClusterVolumeSteps {
         .toList();
   }
 
-  /** Those of Docker's that the service may mount. */
+  /** Returns the cluster volumes in Docker's swarm that the service may mount. */
   static List<Step.Subject> needs(ServiceSpec spec, Inventory docker) {
     List<String> sources =
         References.container(spec).mountsOrEmpty().stream()

@@ -25,7 +25,7 @@ final class Constraints {
             task.withPlacement(task.placementOrDefault().withConstraints(constraints)));
   }
 
-  /** The constraint, if it is about {@code node.id}. */
+  /** Parses a constraint. Empty unless its key is {@code node.id}. */
   static Optional<Constraint> onNodeId(String expression) {
     return ConstraintParser.parseAll(List.of(expression))
         .map(all -> all.get(0))
@@ -38,7 +38,7 @@ final class Constraints {
         .findFirst();
   }
 
-  /** The expression with the host's name in place of a node's id, which differs between swarms. */
+  /** Rewrites a node id constraint to use the hostname, because ids differ between swarms. */
   static String byHostname(String expression, Inventory swarm) {
     return onNodeId(expression)
         .flatMap(
@@ -52,7 +52,7 @@ final class Constraints {
     return replaced(spec, of(spec).stream().map(one -> byHostname(one, swarm)).toList());
   }
 
-  /** Whether the node meets them all. The API tells its role only in its spec. */
+  /** Returns whether the node meets all constraints. The API has its role only in the spec. */
   static boolean allow(ServiceSpec spec, Node node) {
     Node withRole =
         node.withBookkeeping(Node.Bookkeeping.WORKER.withObservedRole(node.spec().wantedRole()));

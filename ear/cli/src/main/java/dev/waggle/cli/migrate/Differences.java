@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The fields in which two specs differ. It shows no value that could be a password. */
+/** Lists the fields in which two specs differ, without any value that could be a password. */
 final class Differences {
   /** Lists that {@code docker service update} and {@code stack deploy} sort in different ways. */
   private static final Set<String> UNORDERED =
@@ -71,7 +71,7 @@ final class Differences {
       }
       return elements.isEmpty() ? null : elements.toString();
     }
-    // Newer clients write out flags that are off. Only Init has a default of the engine's.
+    // Newer clients send false for unset flags. Init differs: unset means the engine's default.
     boolean off = Boolean.FALSE.equals(value) && !key.equals("Init");
     return value == null || off ? null : EngineJson.api().toJson(value);
   }

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The plan of an import, in the order in which it is carried out. It creates what is missing, and
- * replaces nothing that an operator may have chosen here.
+ * Plans the steps of an import, in order. An import creates missing objects, and replaces nothing
+ * that an operator may have set in this swarm.
  *
  * @param stopped whether all services are created without tasks
- * @param newSubnets whether this swarm chooses the subnets that Docker took from its pool
+ * @param newSubnets whether to allocate new subnets in place of those from Docker's default pool
  */
 record ImportPlan(Inventory docker, boolean stopped, boolean newSubnets) {
 

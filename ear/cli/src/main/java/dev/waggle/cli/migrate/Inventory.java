@@ -16,11 +16,11 @@ import java.util.Optional;
 
 /**
  * The objects of one swarm, Docker's or this one, each kind sorted by name. It is saved in files,
- * so the names of its components are a format.
+ * so the names of its components are a file format.
  *
- * @param networks those of the swarm's scope, without the predefined ones
+ * @param networks the swarm-scoped networks, without the predefined ones
  * @param predefined the names {@code bridge} and {@code host} by their ids in this swarm
- * @param tasks of services with volumes or secrets: the last task that ran in each slot
+ * @param tasks the last task that ran in each slot, for services with volumes or secrets
  * @param volumes the cluster volumes
  */
 record Inventory(
@@ -83,7 +83,7 @@ record Inventory(
     return nodes.stream().filter(node -> node.hostname().equalsIgnoreCase(hostname)).toList();
   }
 
-  /** A machine that left and joined again has two nodes. The one that is not Down counts. */
+  /** Prefers nodes that are not Down, because a machine that rejoined has two node entries. */
   List<Node> nodesNamed(String hostname) {
     List<Node> named = allNamed(hostname);
     List<Node> alive = named.stream().filter(node -> !isDown(node)).toList();

@@ -7,10 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A node of Docker's swarm, and the nodes here that have its host name. A worker chooses that name
- * itself, but not the address that it connects from. A manager has every secret anyway.
+ * Matches a node of Docker's swarm to a node of this swarm by hostname. A worker can claim any
+ * hostname, so its address must match too. A manager is trusted: it has every secret anyway.
  *
- * @param known the node that is this machine, if there is no doubt
+ * @param known the matching node in this swarm, if the match is certain
  */
 record Machine(Node old, List<Node> named, Optional<Node> known) {
   static Machine of(Node old, Inventory docker, Inventory here) {
@@ -38,18 +38,18 @@ record Machine(Node old, List<Node> named, Optional<Node> known) {
         .orElse("");
   }
 
-  /** Such as {@code ID (host2 at 10.0.0.2)}. */
+  /** Formats a node as {@code ID (host2 at 10.0.0.2)}. */
   static String shown(Node node) {
     return "%s (%s at %s)"
         .formatted(node.id(), node.hostname(), node.status().addr().orElse("no address"));
   }
 
-  /** The one node that has the name, but is not known to be this machine. */
+  /** Returns the only node with this hostname, if the match is not certain. */
   Optional<Node> candidate() {
     return named.stream().filter(node -> named.size() == 1 && known.isEmpty()).findFirst();
   }
 
-  /** Why no node is {@link #known}, and what to do. */
+  /** Explains why no node matches for certain, and what the operator should do. */
   String doubt() {
     if (named.isEmpty()) {
       return old.hostname() + " has not joined. Run the import again when it has.";

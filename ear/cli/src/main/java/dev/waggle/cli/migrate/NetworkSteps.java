@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The networks. They keep their subnets, because proxies and databases have them in their settings.
- * They do not keep their VXLAN ids, which this swarm may have given away.
+ * Plans the import of networks. They keep their subnets, which proxies and databases have in their
+ * settings. They get new VXLAN ids, because this swarm may already use the old ones.
  */
 final class NetworkSteps {
   private static final String VXLAN_ID = "com.docker.network.driver.overlay.vxlanid_list";
@@ -38,7 +38,7 @@ final class NetworkSteps {
   private final Inventory here;
   private final boolean newSubnets;
 
-  /** The networks here whose subnets stay taken. */
+  /** This swarm's networks that the import keeps, so their subnets stay in use. */
   private final List<NetworkInspect> staying;
 
   NetworkSteps(Inventory docker, Inventory here, boolean newSubnets) {
@@ -48,7 +48,7 @@ final class NetworkSteps {
     this.staying = new ArrayList<>(here.networks());
   }
 
-  /** Ingress comes first and may free a subnet. Those without one come last and take the rest. */
+  /** Ingress comes first, as it may free a subnet. Networks that get a new subnet come last. */
   List<Step> all() {
     List<Step> steps = new ArrayList<>();
     docker.ingress().map(old -> fitted(old, this::ingress)).ifPresent(steps::add);
@@ -169,7 +169,7 @@ final class NetworkSteps {
         && !(newSubnets && isFromPool(old, docker.swarm()));
   }
 
-  /** The API does not tell who chose a subnet. This one looks as if the swarm did. */
+  /** Guesses whether the subnet came from the default address pool. The API does not say. */
   private static boolean isFromPool(NetworkInspect network, Inventory.Swarm swarm) {
     return isOverlay(network)
         && pools(network).stream().allMatch(pool -> pool.ipRange().orElse("").isEmpty())
@@ -221,7 +221,7 @@ final class NetworkSteps {
         Extra.NONE);
   }
 
-  /** A network of a local driver with the options and pools of its spec, if a task has shown it. */
+  /** Fills in the options and pools of a local-driver network from a spec found in a task. */
   static NetworkInspect completed(NetworkInspect network, Map<String, NetworkSpec> specs) {
     NetworkSpec spec = specs.get(network.id());
     if (spec == null || isOverlay(network)) {

@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The nodes, each matched as a {@link Machine}. Missing labels are added. Role and availability are
- * only reported: machines are drained and demoted in order to move them, and a later run must not
- * do that to them here.
+ * Plans the import of node labels, matching nodes by {@link Machine}. Role and availability are
+ * only reported: operators drain and demote Docker's nodes in order to migrate them, and a later
+ * import must not copy that state.
  */
 final class NodeSteps {
   private NodeSteps() {}
@@ -83,7 +83,7 @@ final class NodeSteps {
 
   private static List<String> others(Node old, Node node) {
     List<String> notes = new ArrayList<>();
-    // A node that has left was drained and demoted for that.
+    // A Down node was drained and demoted in order to leave, so ignore both settings.
     if (!Inventory.isDown(old)) {
       if (availability(old) != availability(node)) {
         String word = availability(old).apiName();

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The configs, which are copied, and the secrets, whose content no API returns. */
+/** Plans the import of configs, which are copied, and of secrets, whose data no API returns. */
 final class PayloadSteps {
   private static final int MACHINES_OFFERED = 2;
 
@@ -71,7 +71,7 @@ final class PayloadSteps {
         .noting(List.of(line + " " + Text.quoted(name) + " " + file(name)));
   }
 
-  /** For each stored secret, how to copy it out of a task while Docker's swarm still runs one. */
+  /** Returns instructions for copying each stored secret out of a running Docker task. */
   static List<Step> toFetch(Inventory docker) {
     return docker.secrets().stream()
         .filter(secret -> secret.spec().driver().isEmpty())
@@ -82,7 +82,7 @@ final class PayloadSteps {
         .toList();
   }
 
-  /** One line for each of a few machines, because the first may be out of reach. */
+  /** Offers the command for more than one machine, because the first may be unreachable. */
   private static List<String> fetch(Secret secret, Inventory docker) {
     Map<String, Inventory.Placed> byHost = new LinkedHashMap<>();
     docker.services().stream()
@@ -110,9 +110,10 @@ final class PayloadSteps {
   }
 
   /**
-   * From the file that the engine mounts into the task. The image may have no {@code cat}, {@code
-   * docker cp} gets an empty file, and below {@code /proc/PID/root} a link such as {@code /var/run}
-   * leads to the host's files. If the source is missing, {@code install} writes nothing.
+   * Returns a command that copies the host file which the engine mounts into the task. Other ways
+   * fail: the image may have no {@code cat}, {@code docker cp} gets an empty file, and below {@code
+   * /proc/PID/root} a link such as {@code /var/run} leads to the host's files. If the source is
+   * missing, {@code install} writes nothing.
    */
   private static String fetch(Secret secret, Inventory.Placed task) {
     return "  install -m 600 \"$(dirname \"$(docker inspect -f '{{.HostnamePath}}' %s)\")\"/mounts/secrets/%s %s"

@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The constraints of a Docker service that name a node by its id. Each ends with the id that the
- * {@link Machine} has here. Until that is known, {@code ==} keeps Docker's id, which no node has,
- * and {@code !=} names the host.
+ * Translates the {@code node.id} constraints of a Docker service to this swarm's node ids. Until
+ * the {@link Machine} is matched, {@code ==} keeps Docker's id, which matches no node, and {@code
+ * !=} uses the hostname.
  *
- * @param spec the service here, with the ids that are known by now
- * @param notes what was changed, and what is still open
- * @param open whether a constraint waits for its machine
+ * @param spec the spec for this swarm, with the ids that are known so far
+ * @param notes descriptions of the changed and the unresolved constraints
+ * @param open whether any constraint is unresolved
  */
 record Pins(ServiceSpec spec, List<String> notes, boolean open) {
 
-  /** For a copy of Docker's spec that is to be created. */
+  /** Translates the constraints of a service that does not exist in this swarm yet. */
   static Pins created(ServiceSpec copy, Inventory docker, Inventory here) {
     List<String> interim =
         Constraints.of(copy).stream()
@@ -35,10 +35,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
         .isPresent();
   }
 
-  /**
-   * @param old Docker's spec
-   * @param own the spec here
-   */
+  /** Translates the constraints that the spec {@code own} took from Docker's {@code old}. */
   static Pins of(ServiceSpec old, ServiceSpec own, Inventory docker, Inventory here) {
     List<String> constraints = new ArrayList<>(Constraints.of(own));
     List<String> notes = new ArrayList<>();
@@ -56,7 +53,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
         continue;
       }
       if (pinned.isEmpty()) {
-        // Docker has forgotten the node, so nothing tells which machine it was.
+        // The node was removed from Docker's swarm, so its hostname is unknown.
         List<String> unknown = unknown(constraints.get(at), own, here);
         notes.addAll(unknown);
         open |= !unknown.isEmpty();
@@ -86,7 +83,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
     return new Pins(Constraints.replaced(own, constraints), notes, open);
   }
 
-  /** Why no node may run the service because of a pin, and what to do; empty if one may. */
+  /** Returns notes on the {@code node.id==} constraints that match no node of this swarm. */
   static List<String> dead(ServiceSpec spec, Inventory here) {
     List<String> notes = new ArrayList<>();
     Constraints.of(spec).stream()
@@ -99,7 +96,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
     return notes;
   }
 
-  /** The notes on a constraint with an id that no node here has; empty for any other. */
+  /** Returns notes if the constraint has a node id that this swarm does not know. */
   private static List<String> unknown(String expression, ServiceSpec spec, Inventory here) {
     return Constraints.onNodeId(expression)
         .filter(onId -> Constraints.node(onId, here).isEmpty())
@@ -119,7 +116,7 @@ record Pins(ServiceSpec spec, List<String> notes, boolean open) {
         .formatted(Text.quoted(old), Text.quoted(constraint), Text.quoted(spec.nameOrEmpty()));
   }
 
-  /** Whatever spaces it is written with. */
+  /** Finds a constraint in the list, ignoring whitespace. */
   private static int indexOf(String expression, List<String> constraints) {
     return constraints.stream()
         .map(one -> ConstraintParser.parseAll(List.of(one)))

@@ -20,8 +20,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The ids of networks, secrets and configs in a service's spec. They mean nothing in another swarm,
- * so a spec is carried over and compared with names in their place.
+ * Translates the ids of networks, secrets and configs in a service spec. Ids differ between swarms,
+ * so a spec is copied and compared with names in their place.
  */
 final class References {
   private static final List<String> OF_EVERY_HOST = List.of("bridge", "host", "none");
@@ -32,7 +32,7 @@ final class References {
     return spec.taskTemplateOrEmpty().containerOrEmpty();
   }
 
-  /** Networks that an old client has put beside the task template move into it. */
+  /** Replaces ids with names, and moves legacy top-level networks into the task template. */
   static ServiceSpec byName(ServiceSpec spec, Inventory swarm) {
     return translated(
         OlderApi.unversioned(spec),
@@ -56,7 +56,7 @@ final class References {
                 .orElse(id));
   }
 
-  /** A name that the swarm lacks stays, and the swarm refuses the spec. */
+  /** Replaces names with ids. An unknown name is kept, so the swarm rejects the spec. */
   static ServiceSpec byId(ServiceSpec named, Inventory swarm) {
     return translated(
         named,
@@ -71,7 +71,7 @@ final class References {
         name -> swarm.config(name).map(Config::key).orElse(name));
   }
 
-  /** The swarm's networks in a spec with names. */
+  /** Returns the swarm-scoped networks of a spec from {@link #byName}. */
   static List<String> networks(ServiceSpec named) {
     return named.networksInForce().stream()
         .flatMap(attachment -> attachment.target().stream())
@@ -79,7 +79,7 @@ final class References {
         .toList();
   }
 
-  /** All that must exist before a spec with names can be created. */
+  /** Returns the networks, configs and secrets that a spec from {@link #byName} requires. */
   static List<Subject> needs(ServiceSpec named) {
     ContainerSpec container = container(named);
     return Stream.of(

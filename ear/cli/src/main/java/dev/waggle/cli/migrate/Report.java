@@ -17,7 +17,7 @@ final class Report {
     out.println(Text.printable(text));
   }
 
-  /** A row for each object, with its notes below it. Those that are the same are only counted. */
+  /** Prints a row for each step, with its notes below. Unchanged objects are only counted. */
   void steps(List<Step> steps) {
     List<Step> shown = steps.stream().filter(step -> step.action() != Action.SAME).toList();
     int width = shown.stream().mapToInt(step -> step.subject().name().length()).max().orElse(1);

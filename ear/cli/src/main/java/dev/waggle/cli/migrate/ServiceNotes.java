@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The ways in which a copy of a service is not what ran in Docker. */
+/** Notes for the operator on how an imported service differs from the one in Docker. */
 final class ServiceNotes {
   private static final Set<UpdateState> SETTLED =
       Set.of(UpdateState.COMPLETED, UpdateState.ROLLBACK_COMPLETED);
@@ -38,7 +38,7 @@ final class ServiceNotes {
     return notes;
   }
 
-  /** One note for all services that a plan creates: under each, it would bury the other notes. */
+  /** Returns one note on registry logins for all new services, to keep the output short. */
   static List<String> onCredentials(List<Step> steps) {
     String names =
         steps.stream()
@@ -60,7 +60,7 @@ final class ServiceNotes {
         .isPresent();
   }
 
-  /** A newer Docker has fields that this version does not know, at any depth. */
+  /** Collects the fields, at any depth, that a newer Docker has and this version ignores. */
   private static void collectUnknown(Object value, Set<String> names) {
     if (value instanceof Extra extra) {
       names.addAll(extra.fields().keySet());

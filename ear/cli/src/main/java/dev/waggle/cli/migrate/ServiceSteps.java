@@ -21,16 +21,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The services. Each is created by one request with all that it uses, or not at all. */
+/** Plans the import of services. Each is created in one request, once its dependencies exist. */
 final class ServiceSteps {
   private final ImportPlan plan;
   private final Inventory docker;
   private final Inventory here;
   private final Map<Subject, Action> earlier = new HashMap<>();
 
-  /**
-   * @param steps those for networks, configs and secrets
-   */
+  /** Takes the {@code steps} already planned for networks, configs, secrets and volumes. */
   ServiceSteps(ImportPlan plan, Inventory here, List<Step> steps) {
     this.plan = plan;
     this.docker = plan.docker();
@@ -68,7 +66,7 @@ final class ServiceSteps {
         Kind.SERVICE, own.name(), same ? unchanged : Action.DIFFERS, stopped ? "stopped" : "");
   }
 
-  /** A pin here may still have Docker's id. */
+  /** Normalizes a spec for comparison. Its constraints may have node ids of either swarm. */
   private ServiceSpec comparable(Service service, Inventory swarm) {
     ServiceSpec named =
         Constraints.byHostname(Constraints.byHostname(portable(service, swarm), swarm), docker);
@@ -136,7 +134,7 @@ final class ServiceSteps {
         .creating(stops ? Stopped.stop(spec, old.endpoint(), conditions) : spec);
   }
 
-  /** Why starting the service could do harm, as labels of {@link Stopped}. */
+  /** Returns the reasons not to start the service yet, as labels of {@link Stopped}. */
   private Map<String, String> conditions(Service old) {
     ServiceSpec spec = old.spec();
     Map<String, String> conditions = new TreeMap<>();

@@ -14,9 +14,9 @@ final class StartPlan {
   private StartPlan() {}
 
   /**
-   * A step for each stopped service that is meant.
+   * Returns a step for each selected service that is stopped.
    *
-   * @param names of services or stacks; none means all
+   * @param names the services or stacks to start; empty selects all
    */
   static List<Step> of(Inventory here, List<String> names) throws Failure {
     for (String name : names) {

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 /**
  * One object in a plan: what happens to it, and what the operator should know.
  *
- * @param notes sentences; one that begins with two spaces is a line to type
- * @param writes the requests that do it
+ * @param notes lines for the operator; a line indented by two spaces is a shell command
+ * @param writes the requests that apply the step
  * @param service a service to create, with names in place of the ids that are not known yet
  */
 record Step(
@@ -36,13 +36,13 @@ record Step(
     UPDATE,
     START,
     SAME,
-    /** It exists here with other content, and stays as it is. */
+    /** The object exists in this swarm with other content, and is left unchanged. */
     DIFFERS,
-    /** It is here and stays stopped, or it is a node that has not joined. */
+    /** The service stays stopped or waits for a node's id, or the node has not joined. */
     LATER,
     /** A secret that the operator must create. */
     BRING,
-    /** Something that it needs is missing. */
+    /** A dependency of the object is missing. */
     WAITS,
     REFUSED;
 
@@ -59,7 +59,7 @@ record Step(
     }
   }
 
-  /** A request to this swarm: a POST of the body, or else a DELETE. */
+  /** A request to this swarm: a POST if it has a body, otherwise a DELETE. */
   record Write(String path, Optional<Object> body) {
     static Write post(String path, Object body) {
       return new Write(path, Optional.of(body));
@@ -76,7 +76,7 @@ record Step(
         new Subject(kind, name), action, summary, List.of(), List.of(), Optional.empty());
   }
 
-  /** An object that both swarms have. */
+  /** Returns the step for an object that exists in both swarms. */
   static Step compared(Kind kind, String name, List<String> differences) {
     return of(kind, name, differences.isEmpty() ? Action.SAME : Action.DIFFERS, "")
         .noting(differences);

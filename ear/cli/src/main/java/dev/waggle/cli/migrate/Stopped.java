@@ -13,28 +13,28 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A service without tasks whose labels say how to start it. So the start needs neither Docker's
- * swarm nor a file, and {@code docker stack deploy} removes every trace.
+ * Stops an imported service, and records in its labels how to start it. Starting then needs neither
+ * Docker's swarm nor a file, and {@code docker stack deploy} removes the labels.
  *
- * <p>A count becomes zero. A global mode has none and cannot be changed later, so it gets a
- * constraint that no node meets.
+ * <p>A replicated service is scaled to zero. A global service cannot be scaled or change its mode,
+ * so it gets a constraint that no node meets.
  */
 final class Stopped {
   private static final String PREFIX = "dev.waggle.import.";
 
-  /** The replicas or completions that it had, or {@code global}. */
+  /** Label: the original number of replicas or completions, or {@code global}. */
   static final String COUNT = PREFIX + "stopped";
 
-  /** The hosts that have its volumes. */
+  /** Label: the hosts that have the service's local volumes. */
   static final String VOLUMES = PREFIX + "volumes";
 
-  /** Why it starts only when it is named. */
+  /** Label: why {@code import --start} starts the service only when given its name. */
   static final String BY_NAME = PREFIX + "by-name";
 
-  /** The mark of a service that is stopped only to claim its ports: the import itself starts it. */
+  /** Label: the service is stopped only to claim its ports, and the import itself starts it. */
   static final String STARTING = PREFIX + "starting";
 
-  /** Published ports that the spec names only until the start; the service then keeps them. */
+  /** Label: ports that Docker assigned. The spec names them until the start, to claim them. */
   private static final String PORTS = PREFIX + "ports";
 
   private static final String NOWHERE = "node.id==stopped-by-waggle-import";
@@ -50,9 +50,9 @@ final class Stopped {
   }
 
   /**
-   * The spec that starts nothing.
+   * Returns a copy of the spec that runs no tasks.
    *
-   * @param endpoint has the ports that Docker chose
+   * @param endpoint the endpoint with the ports that Docker assigned
    * @param conditions the labels {@link #VOLUMES}, {@link #BY_NAME} and {@link #STARTING}, where
    *     they apply
    */
@@ -74,7 +74,7 @@ final class Stopped {
     return Constraints.replaced(pinned, constraints).withLabels(labels);
   }
 
-  /** The spec before {@link #stop}, with all that the operator has changed since, a count too. */
+  /** Undoes {@link #stop}, but keeps the operator's changes since then, including scaling. */
   static ServiceSpec start(ServiceSpec spec) {
     Map<String, String> labels = new TreeMap<>(spec.labelsOrEmpty());
     String count = labels.getOrDefault(COUNT, "");
@@ -112,7 +112,7 @@ final class Stopped {
     return port.publishedPortOrZero() + "/" + port.protocolOrDefault().apiName();
   }
 
-  /** Such as {@code 3 replicas}. */
+  /** Describes the service's size, such as {@code 3 replicas}. */
   static String size(ServiceSpec spec) {
     ServiceMode mode = spec.modeOrDefault();
     return isCounted(spec)

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The swarm's settings. Harmless ones are copied where this swarm still has its default. */
+/** Plans the import of swarm settings. Copies the safe ones where this swarm has the default. */
 final class SwarmStep {
   private final ClusterSpec docker;
   private final List<String> copied = new ArrayList<>();
@@ -109,7 +109,7 @@ final class SwarmStep {
     }
   }
 
-  /** A swarm from before these options shows none, and has their defaults. */
+  /** A swarm that predates these options does not report them, and uses their defaults. */
   private static String initOptions(Inventory.Swarm swarm) {
     return "--default-addr-pool %s --default-addr-pool-mask-length %d --data-path-port %d"
         .formatted(

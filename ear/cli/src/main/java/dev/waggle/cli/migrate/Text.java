@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names and labels of a swarm as text for a terminal and a shell. */
+/** Escapes names and labels for a terminal or a shell. */
 final class Text {
   private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
 
@@ -15,7 +15,7 @@ final class Text {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 
-  /** One word of a line to type. */
+  /** Quotes the text as one shell word. */
   static String quoted(String text) {
     if (PLAIN.matcher(text).matches()) {
       return text;
@@ -25,7 +25,7 @@ final class Text {
         : "'" + text.replace("'", "'\\''") + "'";
   }
 
-  /** The text with its control characters as the escapes that bash reads. */
+  /** Replaces control characters with bash escape sequences. */
   static String printable(String text) {
     return Printable.CONTROL
         .matcher(text)

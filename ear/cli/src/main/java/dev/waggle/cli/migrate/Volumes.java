@@ -16,15 +16,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Volumes on one machine's disk. On any other machine the engine creates an empty volume of that
- * name, and a database starts without its data and without an error.
+ * Keeps a service with its local volumes. On another machine the engine creates an empty volume of
+ * that name, and a database starts without its data and without an error.
  */
 final class Volumes {
   private static final Set<String> REMOTE = Set.of("nfs", "nfs4", "cifs", "ceph");
 
   private Volumes() {}
 
-  /** Their names. A global service has none to lose: each of its tasks has its own node's. */
+  /** Returns the local volumes' names. None for a global service, whose tasks never move. */
   static List<String> local(ServiceSpec spec) {
     return References.container(spec).mountsOrEmpty().stream()
         .filter(mount -> Stopped.isCounted(spec) && isLocal(mount))
@@ -47,7 +47,7 @@ final class Volumes {
         .anyMatch(node -> node.spec().availabilityOrDefault() == Availability.ACTIVE);
   }
 
-  /** Why a stopped service could miss its data, and what to do; empty if it cannot. */
+  /** Explains how a stopped service could start without its data; empty if it is safe. */
   static List<String> risk(ServiceSpec stopped, Inventory here) {
     String label = stopped.labelsOrEmpty().getOrDefault(Stopped.VOLUMES, "");
     if (label.isEmpty()) {
