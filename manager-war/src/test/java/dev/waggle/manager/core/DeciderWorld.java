@@ -4,6 +4,7 @@ import static dev.waggle.manager.core.Clusters.nodeId;
 import static dev.waggle.manager.core.Clusters.serviceId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.manager.core.commands.service.ServiceRollback;
 import dev.waggle.manager.core.deciders.orchestrator.ConstraintEnforcer;
 import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedJobOrchestrator;
@@ -16,7 +17,8 @@ import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.schedule.CheckedScheduler;
 import dev.waggle.manager.core.deciders.schedule.Scheduler;
 import dev.waggle.manager.core.deciders.update.RollingUpdater;
-import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.leader.Deadlines;
 import dev.waggle.manager.core.state.Applied;
 import dev.waggle.manager.core.state.ClusterEvent;
@@ -47,6 +49,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -181,14 +184,17 @@ final class DeciderWorld {
   }
 
   void changeSpec(String service, UnaryOperator<ServiceSpec> change) {
-    change(
+    write(
         service,
-        s -> SpecChange.to(s, change.apply(s.spec()), s.bookkeeping().registryAuth(), context));
+        (draft, s) -> SpecWrite.of(Cause.UPDATE, draft, context, s, change.apply(s.spec())));
   }
 
   /** An update that brings only credentials. */
   void logIn(String service, String registryAuth) {
-    change(service, s -> SpecChange.to(s, s.spec(), Optional.of(registryAuth), context));
+    write(
+        service,
+        (draft, s) ->
+            new SpecWrite(Cause.UPDATE, draft, context, s, s.spec(), Optional.of(registryAuth)));
   }
 
   void constrain(String service, List<String> constraints) {
@@ -199,7 +205,16 @@ final class DeciderWorld {
 
   /** Goes back as the rollback command does; nothing without a previous spec. */
   void rollback(String service) {
-    change(service, s -> SpecChange.back(s, context).orElse(s));
+    round(
+        draft ->
+            new ServiceRollback(Optional.empty(), true).command(service).decide(draft, context));
+  }
+
+  private void write(String service, BiFunction<Draft, Service, SpecWrite> write) {
+    state
+        .services()
+        .get(serviceId(service))
+        .ifPresent(found -> round(draft -> write.apply(draft, found).store().orThrow()));
   }
 
   private void change(String service, UnaryOperator<Service> change) {

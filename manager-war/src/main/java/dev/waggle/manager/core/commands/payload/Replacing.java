@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.payload;
 
-import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.ObjectRef;
 import dev.waggle.manager.core.state.PayloadSize;
@@ -92,7 +93,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
     Optional<Rejection> refusal =
         users.stream()
             .flatMap(
-                user -> SpecChange.justRolledBack(draft, user).or(() -> inUpdate(user)).stream())
+                user -> SpecWrite.justRolledBack(draft, user).or(() -> inUpdate(user)).stream())
             .findFirst();
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
@@ -102,7 +103,7 @@ record Replacing<I, T extends StoredObject & PayloadObject<T>>(PayloadKind<I, T>
             id -> {
               for (Service service : users) {
                 ServiceSpec spec = PayloadReferences.moved(service.spec(), ids, next.key());
-                draft.put(SpecChange.onTop(draft, service, spec, context));
+                SpecWrite.of(Cause.REPLACE_SECRET, draft, context, service, spec).store().orThrow();
               }
               return Verdict.accepted(new Replaced(next.key(), true));
             });

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.commands.service;
 
-import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -69,7 +70,7 @@ public record ServiceAdjustment(
   private Verdict<ServiceId> change(Draft draft, Service service, DecisionContext context) {
     Optional<Rejection> refusal =
         Unchanged.since(draft, service, "service " + service.name(), version)
-            .or(() -> SpecChange.justRolledBack(draft, service))
+            .or(() -> SpecWrite.justRolledBack(draft, service))
             .or(() -> notReplicated(service))
             .or(() -> autoscales(service))
             .or(() -> otherRepository(service));
@@ -79,13 +80,14 @@ public record ServiceAdjustment(
     ServiceSpec spec = restarted(withImage(scaled(service.spec())));
     return spec.equals(service.spec())
         ? Verdict.accepted(service.id())
-        : ClientWrite.FORWARD.store(
-            draft, SpecChange.onTop(draft, service, spec, context), context);
+        : SpecWrite.of(Cause.ADJUST, draft, context, service, spec).store();
   }
 
   private Optional<Rejection> notReplicated(Service service) {
-    return UpdateChecks.refuseUnless(
-        replicas.isEmpty() || service.spec().isReplicated(),
+    if (replicas.isEmpty() || service.spec().isReplicated()) {
+      return Optional.empty();
+    }
+    return Optional.of(
         Rejection.badParameter(
             "invalid Replicas: only a replicated service can be scaled, and the mode of "
                 + service.name()

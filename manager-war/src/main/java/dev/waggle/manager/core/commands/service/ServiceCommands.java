@@ -1,7 +1,7 @@
 package dev.waggle.manager.core.commands.service;
 
-import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
-import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.Rejection.StoreCode;
@@ -15,13 +15,11 @@ import dev.waggle.manager.core.state.lookup.PublishedPorts;
 import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.id.ServiceId;
-import dev.waggle.model.meta.Version;
-import dev.waggle.model.object.Service;
-import dev.waggle.model.object.service.Endpoint;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * API commands on services. The spec is validated on the caller's thread, when the command is
@@ -39,7 +37,8 @@ public final class ServiceCommands {
   public static Command<ServiceId> create(ServiceSpec sent, Optional<String> registryAuth) {
     ServiceSpec spec = SpecCheck.accepted(sent, true);
     return Command.of(
-        ServiceId::new, (draft, context) -> create(spec, registryAuth, draft, context));
+        ServiceId::new,
+        (draft, context) -> create(Cause.CREATE, spec, registryAuth, draft, context));
   }
 
   /**
@@ -50,7 +49,7 @@ public final class ServiceCommands {
    * @throws RejectedException when the spec is faulty
    */
   public static Command<ServiceId> update(String reference, ServiceUpdate update) {
-    return Command.of(ServiceId::new, new UpdateDecision(reference, accepted(update)));
+    return command(reference, update, decision -> decision.update(Cause.UPDATE));
   }
 
   /**
@@ -61,12 +60,19 @@ public final class ServiceCommands {
    * @throws RejectedException when the spec is faulty
    */
   public static Command<ServiceId> rollback(String reference, ServiceUpdate update) {
-    return Command.of(ServiceId::new, new RollbackDecision(reference, accepted(update)));
+    return command(reference, update, UpdateDecision::rollback);
   }
 
-  private static ServiceUpdate accepted(ServiceUpdate update) {
-    ServiceSpec spec = SpecCheck.accepted(update.spec(), false);
-    return new ServiceUpdate(update.version(), spec, update.registryAuth(), update.authFrom());
+  static Command<ServiceId> command(
+      String reference, ServiceUpdate sent, Function<UpdateDecision, Verdict<ServiceId>> decide) {
+    ServiceSpec spec = SpecCheck.accepted(sent.spec(), false);
+    ServiceUpdate update =
+        new ServiceUpdate(sent.version(), spec, sent.registryAuth(), sent.authFrom());
+    return Command.of(
+        ServiceId::new,
+        (draft, context) ->
+            References.service(draft.state(), reference)
+                .then(found -> decide.apply(new UpdateDecision(draft, context, found, update))));
   }
 
   /** Removes a service at once; its tasks are stopped after that. */
@@ -82,8 +88,8 @@ public final class ServiceCommands {
                     }));
   }
 
-  private static Verdict<ServiceId> create(
-      ServiceSpec sent, Optional<String> registryAuth, Draft draft, DecisionContext context) {
+  static Verdict<ServiceId> create(
+      Cause cause, ServiceSpec sent, Optional<String> auth, Draft draft, DecisionContext context) {
     ServiceSpec spec = NetworkTargets.resolved(draft.state(), sent);
     ServiceSpec named =
         spec.nameOrEmpty().isEmpty()
@@ -98,9 +104,7 @@ public final class ServiceCommands {
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    return PolicyAdmission.admit(draft, context, service(named, registryAuth, context), named)
-        .then(
-            service -> ClientWrite.FORWARD.store(draft, SpecChange.withPolicies(service), context));
+    return SpecWrite.ofNew(cause, draft, context, named, auth).store();
   }
 
   private static Optional<Rejection> nameTaken(Draft draft, String name) {
@@ -112,21 +116,5 @@ public final class ServiceCommands {
                 new Rejection.ByStore(
                     StoreCode.ALREADY_EXISTS,
                     "name conflicts with an existing object: service " + name + " already exists"));
-  }
-
-  private static Service service(
-      ServiceSpec spec, Optional<String> registryAuth, DecisionContext context) {
-    return new Service(
-        new ServiceId(context.freshId()),
-        Version.NONE,
-        context.wallClock(),
-        context.wallClock(),
-        spec,
-        Optional.empty(),
-        Endpoint.asAskedBy(spec),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Service.Bookkeeping.NONE.withRegistryAuth(registryAuth));
   }
 }

@@ -1,8 +1,9 @@
 package dev.waggle.manager.core.commands.service;
 
 import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
-import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
-import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.update.RegistryLogin;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Command;
@@ -43,22 +44,21 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
   private Verdict<ServiceId> goBack(Draft draft, Service service, DecisionContext context) {
     // Always check the version: after a change in this round, "previous" would be ambiguous.
     Optional<Long> seen = version.or(() -> Optional.of(service.version().index()));
-    Optional<Service> back = SpecChange.back(service, context);
-    Optional<Rejection> refusal =
-        Unchanged.since(draft, service, "service " + service.name(), seen)
-            .or(() -> UpdateChecks.refuseUnless(back.isPresent(), noPreviousSpec(service)))
-            .or(() -> UpdateChecks.refuseUnless(mayUndo(service), beyondRole(service)))
-            .or(() -> back.flatMap(wanted -> obstacle(draft, service, wanted)));
-    if (refusal.isPresent()) {
-      return Verdict.refused(refusal.get());
+    Optional<Rejection> changed =
+        Unchanged.since(draft, service, "service " + service.name(), seen);
+    if (changed.isPresent()) {
+      return Verdict.refused(changed.get());
+    } else if (service.previousSpec().isEmpty()) {
+      return invalid("service " + service.name() + " has no previous spec");
+    } else if (!administrator && !isOpenToOperators(service)) {
+      return Verdict.refused(beyondRole(service));
     }
-    Service wanted = back.orElseThrow();
-    return ClientWrite.ROLLBACK.store(
-        draft, administrator ? wanted : withCredentialsOf(service, wanted), context);
-  }
-
-  private boolean mayUndo(Service service) {
-    return administrator || isOpenToOperators(service);
+    // Only an administrator may change the credentials.
+    Optional<String> auth =
+        administrator ? RegistryLogin.forPrevious(service) : service.bookkeeping().registryAuth();
+    Verdict<ServiceId> verdict =
+        SpecWrite.ofPrevious(Cause.ROLLBACK, draft, context, service, auth).store();
+    return verdict.refusal().map(why -> invalid(why.reason())).orElse(verdict);
   }
 
   /** Whether the previous spec differs only in replicas, restarts, and the tag of the image. */
@@ -110,24 +110,8 @@ public record ServiceRollback(Optional<Long> version, boolean administrator) {
         .withEndpointSpec(Optional.empty());
   }
 
-  /** Credentials are an administrator's to change. With others the spec is a new version. */
-  private static Service withCredentialsOf(Service service, Service back) {
-    Optional<String> kept = service.bookkeeping().registryAuth();
-    return kept.equals(back.bookkeeping().registryAuth())
-        ? back
-        : back.withBookkeeping(
-            back.bookkeeping().withRegistryAuth(kept).withSpecVersion(service.version().index()));
-  }
-
-  private static Optional<Rejection> obstacle(Draft draft, Service service, Service back) {
-    return SpecChange.obstacle(draft.state(), back)
-        .or(() -> PolicyAdmission.conflict(draft.state(), service, back.spec(), back.policies()))
-        .map(why -> Rejection.badParameter("invalid Rollback: " + why.reason()));
-  }
-
-  private static Rejection noPreviousSpec(Service service) {
-    return Rejection.badParameter(
-        "invalid Rollback: service " + service.name() + " has no previous spec");
+  private static Verdict<ServiceId> invalid(String why) {
+    return Verdict.refused(Rejection.badParameter("invalid Rollback: " + why));
   }
 
   private static Rejection beyondRole(Service service) {

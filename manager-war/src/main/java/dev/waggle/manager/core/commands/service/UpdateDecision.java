@@ -1,69 +1,92 @@
 package dev.waggle.manager.core.commands.service;
 
-import dev.waggle.manager.core.commands.service.ServiceUpdate.AuthFrom;
-import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
-import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.update.RegistryLogin;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
-import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.manager.core.state.decision.SpecFaults;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.manager.core.state.lookup.NetworkTargets;
 import dev.waggle.manager.core.state.lookup.PublishedPorts;
-import dev.waggle.manager.core.state.lookup.References;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.ServiceSpec;
-import java.util.List;
 import java.util.Optional;
 
-/** Decides a change of a service: existence, mode, name, version. */
-record UpdateDecision(String reference, ServiceUpdate update) implements Command<ServiceId> {
+/** Decides Docker's update request for a service. The checks are in Docker's order. */
+record UpdateDecision(
+    Draft draft, DecisionContext context, Service service, ServiceUpdate request) {
 
-  @Override
-  public Verdict<ServiceId> decide(Draft draft, DecisionContext context) {
-    return References.service(draft.state(), reference)
-        .then(service -> change(draft, service, context));
-  }
-
-  private Verdict<ServiceId> change(Draft draft, Service service, DecisionContext context) {
-    UpdateChecks checks = new UpdateChecks(service, update);
+  Verdict<ServiceId> update(Cause cause) {
+    ServiceSpec sent = request.spec();
     Optional<Rejection> refusal =
-        UpdateChecks.first(
-            List.of(
-                () -> NetworkTargets.refusal(draft.state(), update.spec()),
-                () -> UsedPayloads.missing(draft.state(), update.spec()),
-                checks::mode,
-                checks::name,
-                () ->
-                    SpecFaults.newLabel(
-                        Labels.faults(update.spec()), () -> Labels.faults(service.spec())),
-                () -> previousCredentials(service),
-                () -> PublishedPorts.conflict(draft.state(), update.spec(), Optional.of(service)),
-                () -> checks.version(draft)));
+        NetworkTargets.refusal(draft.state(), sent)
+            .or(() -> UsedPayloads.missing(draft.state(), sent))
+            .or(this::otherModeOrName)
+            .or(() -> SpecFaults.newLabel(Labels.faults(sent), () -> Labels.faults(service.spec())))
+            .or(this::noPreviousCredentials)
+            .or(() -> PublishedPorts.conflict(draft.state(), sent, Optional.of(service)))
+            .or(this::staleVersion);
     if (refusal.isPresent()) {
       return Verdict.refused(refusal.get());
     }
-    ServiceSpec spec = NetworkTargets.resolved(draft.state(), update.spec());
-    Optional<String> auth = update.registryAuth().or(() -> update.authFrom().of(service, spec));
-    return PolicyAdmission.admit(draft, context, service, spec)
-        .then(
-            admitted ->
-                ClientWrite.FORWARD.store(
-                    draft, SpecChange.to(admitted, spec, auth, context), context));
+    ServiceSpec spec = NetworkTargets.resolved(draft.state(), sent);
+    Optional<String> auth = request.registryAuth().or(() -> request.authFrom().of(service, spec));
+    return new SpecWrite(cause, draft, context, service, spec, auth).store();
   }
 
-  private Optional<Rejection> previousCredentials(Service service) {
-    boolean there =
-        update.authFrom() != AuthFrom.PREVIOUS_SPEC
-            || update.registryAuth().isPresent()
-            || service.previousSpec().isPresent();
-    return UpdateChecks.refuseUnless(
-        there,
-        new Rejection.ByEngine(
-            Rejection.EngineKind.SYSTEM, "service does not have a previous spec"));
+  Verdict<ServiceId> rollback() {
+    Optional<Rejection> refusal =
+        UsedPayloads.missing(draft.state(), request.spec()).or(this::otherModeOrName);
+    if (refusal.isPresent()) {
+      return Verdict.refused(refusal.get());
+    }
+    if (service.previousSpec().isEmpty()) {
+      return Verdict.refused(
+          Rejection.failedPrecondition(
+              "service " + service.id() + " does not have a previous spec"));
+    }
+    RegistryLogin sent = new RegistryLogin(request.spec(), request.registryAuth());
+    // A stale version is the last error. The draft of a refused command is dropped.
+    Optional<Rejection> stale = staleVersion();
+    return SpecWrite.ofPrevious(
+            Cause.ROLLBACK, draft, context, service, sent.forRollbackOf(service))
+        .store()
+        .then(id -> Verdict.of(id, stale));
+  }
+
+  private Optional<Rejection> otherModeOrName() {
+    ServiceSpec sent = request.spec();
+    if (!service.spec().modeOrDefault().apiName().equals(sent.modeOrDefault().apiName())) {
+      return unsupported("service mode change is not allowed");
+    }
+    return service.name().equals(sent.nameOrEmpty())
+        ? Optional.empty()
+        : unsupported("renaming services is not supported");
+  }
+
+  private static Optional<Rejection> unsupported(String description) {
+    return Optional.of(new Rejection.ByStore(Rejection.StoreCode.UNIMPLEMENTED, description));
+  }
+
+  private Optional<Rejection> noPreviousCredentials() {
+    boolean needed =
+        request.authFrom() == ServiceUpdate.AuthFrom.PREVIOUS_SPEC
+            && request.registryAuth().isEmpty();
+    return needed && service.previousSpec().isEmpty()
+        ? Optional.of(
+            new Rejection.ByEngine(
+                Rejection.EngineKind.SYSTEM, "service does not have a previous spec"))
+        : Optional.empty();
+  }
+
+  private Optional<Rejection> staleVersion() {
+    return draft.isCurrent(service, request.version())
+        ? Optional.empty()
+        : Optional.of(Rejection.outOfSequence());
   }
 }

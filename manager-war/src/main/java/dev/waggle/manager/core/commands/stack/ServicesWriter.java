@@ -1,10 +1,12 @@
 package dev.waggle.manager.core.commands.stack;
 
 import dev.waggle.manager.core.commands.service.StackService;
-import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
 import dev.waggle.manager.core.deciders.stack.Stack;
 import dev.waggle.manager.core.deciders.stack.StackFields;
 import dev.waggle.manager.core.deciders.stack.StackReport;
+import dev.waggle.manager.core.deciders.write.PolicyAdmission;
+import dev.waggle.manager.core.deciders.write.PolicyRules;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -17,8 +19,6 @@ import dev.waggle.manager.core.state.lookup.PayloadReferences;
 import dev.waggle.manager.core.state.lookup.UsedPayloads;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.StackRevision;
-import dev.waggle.model.object.service.Endpoint;
-import dev.waggle.model.policy.Labels;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.stack.Note;
@@ -87,7 +87,7 @@ record ServicesWriter(
     // Two services may swap their ports or their start order: only the result must be valid.
     steps.stream()
         .filter(step -> !step.fields().isEmpty())
-        .forEach(step -> step.running().map(ServicesWriter::withoutClaims).ifPresent(draft::put));
+        .forEach(step -> step.running().ifPresent(old -> SpecWrite.suspendClaims(draft, old)));
     int earlier = changes.size();
     for (Step step : steps) {
       step.running().ifPresent(draft::put);
@@ -111,7 +111,7 @@ record ServicesWriter(
         .ifPresent(
             missing ->
                 refuseIf(true, missing.reason() + ". Create what is external before you deploy"));
-    spec = withAutoscaledCount(spec, running);
+    spec = PolicyRules.keepReplicas(spec, running.map(old -> old.spec().replicas()).orElse(0L));
     if (running.isEmpty()) {
       return new Step(spec, running, StackFields.ofNew(spec));
     }
@@ -142,28 +142,6 @@ record ServicesWriter(
     return new Step(spec, running, fields);
   }
 
-  private static ServiceSpec withAutoscaledCount(ServiceSpec spec, Optional<Service> running) {
-    long present = running.map(service -> service.spec().replicas()).orElse(0L);
-    return Labels.policies(spec)
-        .autoscale()
-        .map(policy -> policy.written(spec, present))
-        .orElse(spec);
-  }
-
-  private static Service withoutClaims(Service service) {
-    return service
-        .withEndpoint(Endpoint.EMPTY)
-        .withSpec(service.spec().withEndpointSpec(Optional.empty()))
-        .withBookkeeping(
-            service
-                .bookkeeping()
-                .withPolicy(
-                    service
-                        .bookkeeping()
-                        .policy()
-                        .map(kept -> kept.withPolicies(kept.policies().withDependsOn(List.of())))));
-  }
-
   private Optional<Action> action(Step step, boolean changed) {
     Service service = step.running().orElse(null);
     if (service == null || !step.fields().isEmpty()) {
@@ -175,7 +153,7 @@ record ServicesWriter(
     }
     if (wanted.target().filter(StackRevision::hasConverged).isPresent()
         && rollout != Rollout.CONVERGED) {
-      StackService.closeRun(draft, service, context);
+      draft.put(PolicyRules.closeRun(draft, service, context));
     }
     // A run that is under way goes on: it may be a migration.
     boolean runs = rollout == Rollout.FAILED || (changed && rollout == Rollout.CONVERGED);
@@ -190,10 +168,7 @@ record ServicesWriter(
       wanted.attempt(
           "service",
           name,
-          () ->
-              wanted.target().isPresent()
-                  ? StackService.back(draft, step.spec(), context)
-                  : StackService.forward(draft, step.spec(), context));
+          () -> StackService.write(draft, step.spec(), wanted.target().isPresent(), context));
     }
     if (wanted.target().isPresent()
         && !step.spec().isJob()

@@ -2,6 +2,8 @@ package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.Decider;
@@ -15,6 +17,7 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.ScaleStep;
 import dev.waggle.model.policy.Autoscale;
 import dev.waggle.model.policy.Label;
+import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.usage.UsageReport;
 import java.util.HashMap;
@@ -128,7 +131,7 @@ public final class Autoscaler implements Decider {
       draft.byPolicy(
           Label.AUTOSCALE,
           () -> {
-            draft.put(stepped(service, step));
+            write(draft, context, service, step);
             slots.stream()
                 .flatMap(List::stream)
                 .forEach(task -> draft.put(Stamps.desired(task, TaskState.REMOVE, context)));
@@ -148,14 +151,12 @@ public final class Autoscaler implements Decider {
             && (service.isBeyondMax()
                 ? need.most() > policy.max()
                 : watch.beyondMaxMillis(now) >= WARN_MILLIS);
-    if (to != from || beyondMax != service.isBeyondMax()) {
-      Service next =
-          to == from
-              ? service
-              : stepped(service, new ScaleStep(context.wallClock(), now, from, to, need.figures()));
-      draft.byPolicy(
-          Label.AUTOSCALE,
-          () -> draft.put(next.withPolicyState(kept -> kept.withBeyondMax(beyondMax))));
+    Service next = service.withPolicyState(kept -> kept.withBeyondMax(beyondMax));
+    if (to != from) {
+      ScaleStep step = new ScaleStep(context.wallClock(), now, from, to, need.figures());
+      draft.byPolicy(Label.AUTOSCALE, () -> write(draft, context, next, step));
+    } else if (beyondMax != service.isBeyondMax()) {
+      draft.byPolicy(Label.AUTOSCALE, () -> draft.put(next));
     }
   }
 
@@ -181,14 +182,11 @@ public final class Autoscaler implements Decider {
     return recent.isPresent() ? present : Math.min(present, watch.highest());
   }
 
-  private static Service stepped(Service service, ScaleStep step) {
-    return service
-        .withSpec(service.spec().withReplicas(step.to()))
-        .withPolicyState(
-            kept ->
-                kept.withScaleSteps(
-                    Stream.concat(Stream.of(step), kept.scaleSteps().stream())
-                        .limit(KEPT_STEPS)
-                        .toList()));
+  private static void write(Draft draft, DecisionContext context, Service service, ScaleStep step) {
+    List<ScaleStep> steps =
+        Stream.concat(Stream.of(step), service.scaleSteps().stream()).limit(KEPT_STEPS).toList();
+    Service noted = service.withPolicyState(kept -> kept.withScaleSteps(steps));
+    ServiceSpec spec = service.spec().withReplicas(step.to());
+    SpecWrite.of(Cause.AUTOSCALE, draft, context, noted, spec).store().orThrow();
   }
 }

@@ -5,6 +5,7 @@ import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
 import dev.waggle.manager.core.deciders.update.UpdateRetry;
+import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.DesiredState;
 import dev.waggle.model.id.NodeId;

@@ -2,10 +2,15 @@ package dev.waggle.manager.core.deciders.policy;
 
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.deciders.update.RegistryLogin;
-import dev.waggle.manager.core.deciders.update.SpecChange;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.deciders.write.Holds;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
+import dev.waggle.manager.core.deciders.write.Statuses;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
 import dev.waggle.manager.core.state.decision.Decider;
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.id.NodeId;
@@ -125,7 +130,7 @@ public final class StartOrder implements Decider {
     } else if (unready.isEmpty()) {
       draft.put(Holds.released(service).withoutUpdateStatus());
     } else if (unready.get().failed()) {
-      draft.put(failed(draft.state(), service, unready.get().text(), context));
+      fail(draft, context, service, unready.get().text());
     } else if (service.bookkeeping().updateRun().isPresent()) {
       draft.put(Statuses.saying(service, UpdateState.UPDATING, unready.get().text(), context));
     } else {
@@ -133,22 +138,21 @@ public final class StartOrder implements Decider {
     }
   }
 
-  private static Service failed(
-      ClusterState state, Service service, String why, DecisionContext context) {
-    Service paused = Statuses.saying(service, UpdateState.PAUSED, why, context);
-    boolean goesBack =
-        service.previousSpecServes()
-            && service.spec().updateOrDefault().failureActionOrDefault() == FailureAction.ROLLBACK;
-    return Optional.of(paused)
-        .filter(any -> goesBack)
-        .flatMap(
-            any ->
-                SpecChange.backBecause(
-                    UpdateFailure.rolledBackFor(why),
-                    RegistryLogin.forPrevious(service),
-                    Holds.released(paused),
-                    context))
-        .filter(back -> SpecChange.obstacle(state, back).isEmpty())
-        .orElse(paused);
+  private static void fail(Draft draft, DecisionContext context, Service service, String why) {
+    if (service.previousSpecServes()
+        && service.previousSpec().isPresent()
+        && service.spec().updateOrDefault().failureActionOrDefault() == FailureAction.ROLLBACK) {
+      String message = UpdateFailure.rolledBackFor(why);
+      Service failing = Statuses.saying(service, UpdateState.ROLLBACK_STARTED, message, context);
+      Optional<String> auth = RegistryLogin.forPrevious(service);
+      Optional<Rejection> refusal =
+          SpecWrite.ofPrevious(Cause.AUTO_ROLLBACK, draft, context, failing, auth)
+              .store()
+              .refusal();
+      if (refusal.isEmpty()) {
+        return;
+      }
+    }
+    draft.put(Statuses.saying(service, UpdateState.PAUSED, why, context));
   }
 }

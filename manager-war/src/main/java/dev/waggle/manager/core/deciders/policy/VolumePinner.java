@@ -101,14 +101,9 @@ public final class VolumePinner implements Decider {
 
   /** Whether the task ran before this round pinned its service, so its node may have the data. */
   private static boolean ranBeforeLabel(Draft draft, Task task) {
-    return hasStarted(task)
+    return RestartRule.hasStarted(task)
         && new TaskData(draft.state(), task).policies().pinned()
         && !new TaskData(draft.base(), task).policies().pinned();
-  }
-
-  static boolean hasStarted(Task task) {
-    return task.state().isAfter(TaskState.READY)
-        && (task.state() != TaskState.REJECTED || RestartRule.wasEvicted(task));
   }
 
   /** A task that ended in an earlier round pins nothing: an operator may have moved its data. */
@@ -120,7 +115,7 @@ public final class VolumePinner implements Decider {
         .flatMap(before -> VolumePins.boundTo(draft.base(), before))
         .filter(
             node ->
-                hasStarted(task)
+                RestartRule.hasStarted(task)
                     || task.desiredState() == TaskState.REMOVE
                     || NodeStanding.isLost(draft.state(), node.id()))
         .isPresent();

@@ -205,4 +205,9 @@ public final class RestartRule {
   private static TaskSpec specOf(ClusterState state, Task task) {
     return state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
   }
+
+  public static boolean hasStarted(Task task) {
+    return task.state().isAfter(TaskState.READY)
+        && (task.state() != TaskState.REJECTED || wasEvicted(task));
+  }
 }

@@ -56,6 +56,12 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
     return previous(service).flatMap(older -> older.renewedBy(current));
   }
 
+  /** The credentials for the service's previous spec, if these came with the rollback request. */
+  public Optional<String> forRollbackOf(Service service) {
+    return new RegistryLogin(service.previousSpec().orElseThrow(), forPrevious(service))
+        .renewedBy(this);
+  }
+
   /**
    * The credentials for a spec that comes without any: the service's own, unless the image returns
    * to the registry of the previous spec.
@@ -91,7 +97,7 @@ public record RegistryLogin(ServiceSpec spec, Optional<String> auth) {
    * The newer credentials if they suit this image, else these. A password must not go to another
    * registry, and another account may have no right to this repository.
    */
-  Optional<String> renewedBy(RegistryLogin newer) {
+  private Optional<String> renewedBy(RegistryLogin newer) {
     boolean suits =
         repository(spec).equals(repository(newer.spec))
             || (hasRegistryOf(newer.spec) && (!isLoggedIn() || user().equals(newer.user())));

@@ -4,6 +4,8 @@ import dev.waggle.manager.core.deciders.orchestrator.GlobalOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.ReplicatedOrchestrator;
 import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.manager.core.deciders.restart.Concerned;
+import dev.waggle.manager.core.deciders.write.Cause;
+import dev.waggle.manager.core.deciders.write.SpecWrite;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -15,6 +17,7 @@ import dev.waggle.model.id.ServiceId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.UpdateRun;
+import dev.waggle.model.object.service.UpdateState;
 import dev.waggle.model.spec.service.FailureAction;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -41,7 +44,7 @@ public final class RollingUpdater implements Decider {
           .state()
           .services()
           .get(id)
-          .filter(SpecChange::isRolling)
+          .filter(service -> !service.spec().isJob())
           .filter(service -> dirty.contains(id) || dependsOnNodes(service))
           .ifPresent(service -> advance(draft, context, service));
     }
@@ -142,24 +145,23 @@ public final class RollingUpdater implements Decider {
       end(draft, context, UpdateStatuses.paused(service, "rollback paused" + cause));
       return;
     }
-    Optional<Service> previous =
-        goesBack
-            ? SpecChange.backBecause(
-                "update rolled back" + cause,
-                RegistryLogin.forPreviousAfter(failed, service),
-                service,
-                context)
-            : Optional.empty();
-    Optional<String> obstacle =
-        previous.flatMap(back -> SpecChange.obstacle(draft.state(), back)).map(Rejection::reason);
-    if (previous.isPresent() && obstacle.isEmpty()) {
-      draft.put(previous.get());
-      reconcile(draft, context, previous.get());
-      advance(draft, context, previous.get());
-    } else {
-      String noWayBack = obstacle.map(why -> ", and it cannot be rolled back: " + why).orElse("");
-      end(draft, context, UpdateStatuses.paused(service, "update paused" + cause + noWayBack));
+    if (goesBack && service.previousSpec().isPresent()) {
+      Service failing =
+          UpdateStatuses.moved(service, UpdateState.ROLLBACK_STARTED, "update rolled back" + cause);
+      Optional<String> auth = RegistryLogin.forPreviousAfter(failed, service);
+      Optional<Rejection> refusal =
+          SpecWrite.ofPrevious(Cause.AUTO_ROLLBACK, draft, context, failing, auth)
+              .store()
+              .refusal();
+      if (refusal.isEmpty()) {
+        Service restored = draft.state().services().get(service.id()).orElseThrow();
+        reconcile(draft, context, restored);
+        advance(draft, context, restored);
+        return;
+      }
+      cause += ", and it cannot be rolled back: " + refusal.get().reason();
     }
+    end(draft, context, UpdateStatuses.paused(service, "update paused" + cause));
   }
 
   /** Runs the orchestrator again: it ran earlier in this round, before the rollback. */

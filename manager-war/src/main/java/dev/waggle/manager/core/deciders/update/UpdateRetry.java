@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.deciders.update;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
+import dev.waggle.manager.core.deciders.write.Statuses;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -46,9 +47,7 @@ public final class UpdateRetry {
             .isPresent();
     UpdateRun run = UpdateRun.over(service.version().index());
     Service resumed =
-        (goesBack
-                ? service.withUpdateStatus(SpecChange.requestedRollback(context))
-                : service.withoutUpdateStatus())
+        (goesBack ? Statuses.rollbackRequested(service, context) : service.withoutUpdateStatus())
             .withBookkeeping(service.bookkeeping().withUpdateRun(Optional.of(run)));
     draft.put(resumed);
     // Retry the failed slots first, or each retry would take another healthy slot down.

@@ -1,6 +1,6 @@
 package dev.waggle.manager.core.membership.backup;
 
-import dev.waggle.manager.core.deciders.policy.CronRuns;
+import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.membership.cluster.Admitted;
 import dev.waggle.manager.core.membership.cluster.ClusterCommands;
 import dev.waggle.manager.core.membership.cluster.NewNode;

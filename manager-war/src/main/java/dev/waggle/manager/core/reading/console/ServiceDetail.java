@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.PayloadUse;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
 import dev.waggle.manager.core.reading.health.Survey;
@@ -101,7 +101,7 @@ public record ServiceDetail(
             .limit(PORTS)
             .map(port -> OpenPort.of(survey, judged, port))
             .toList(),
-        SpecChange.specAfterRollback(service)
+        PolicyRules.specAfterRollback(service)
             .map(previous -> changes(service.spec(), previous))
             .orElse(List.of()),
         survey.facts().managers().isPresent()

@@ -2,7 +2,7 @@ package dev.waggle.manager.core.reading.console;
 
 import dev.waggle.manager.core.deciders.restart.Failing;
 import dev.waggle.manager.core.deciders.text.Texts;
-import dev.waggle.manager.core.deciders.update.SpecChange;
+import dev.waggle.manager.core.deciders.write.PolicyRules;
 import dev.waggle.manager.core.reading.health.Frame;
 import dev.waggle.manager.core.reading.health.Health;
 import dev.waggle.manager.core.reading.health.ServiceHealth;
@@ -108,7 +108,7 @@ public record ServicesView(
         judged.failing(),
         UpdateProgress.of(survey.state(), judged),
         service.cron().flatMap(CronState::next),
-        SpecChange.specAfterRollback(service).map(previous -> rollBackTo(spec, previous)),
+        PolicyRules.specAfterRollback(service).map(previous -> rollBackTo(spec, previous)),
         service.endpoint().portsOrEmpty().stream().limit(PORTS).map(OpenPort::brief).toList(),
         service.updatedAt(),
         survey.facts().authors().of(survey.state(), service.id()));

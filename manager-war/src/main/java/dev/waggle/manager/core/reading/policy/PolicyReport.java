@@ -1,12 +1,12 @@
 package dev.waggle.manager.core.reading.policy;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
-import dev.waggle.manager.core.deciders.policy.CronRuns;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.Mobility;
 import dev.waggle.manager.core.deciders.policy.OpenMove;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.schedule.RunFilter;
+import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.NodeStanding;
 import dev.waggle.manager.core.state.slot.VolumePins;

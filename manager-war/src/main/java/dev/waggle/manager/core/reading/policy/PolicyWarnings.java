@@ -2,12 +2,12 @@ package dev.waggle.manager.core.reading.policy;
 
 import dev.waggle.manager.core.deciders.data.DataAdvice;
 import dev.waggle.manager.core.deciders.orchestrator.SpecEquivalence;
-import dev.waggle.manager.core.deciders.policy.CronRuns;
 import dev.waggle.manager.core.deciders.policy.Dependencies;
 import dev.waggle.manager.core.deciders.policy.Mobility;
-import dev.waggle.manager.core.deciders.policy.PolicyAdmission;
 import dev.waggle.manager.core.deciders.policy.RegistrySecrets;
 import dev.waggle.manager.core.deciders.update.UpdateFailure;
+import dev.waggle.manager.core.deciders.write.CronRuns;
+import dev.waggle.manager.core.deciders.write.PolicyAdmission;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.slot.VolumePins;
 import dev.waggle.model.meta.Printable;

@@ -1,6 +1,7 @@
 package dev.waggle.manager.core.state.decision;
 
 import dev.waggle.manager.core.state.Rejection;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The outcome of a command or query: a result or a rejection. */
@@ -15,6 +16,15 @@ public sealed interface Verdict<R> {
 
   static <R> Verdict<R> refused(Rejection rejection) {
     return new Refused<>(rejection);
+  }
+
+  /** Accepts the result unless there is a refusal. */
+  static <R> Verdict<R> of(R result, Optional<Rejection> refusal) {
+    return refusal.isPresent() ? refused(refusal.get()) : accepted(result);
+  }
+
+  default Optional<Rejection> refusal() {
+    return this instanceof Refused<R> refused ? Optional.of(refused.rejection()) : Optional.empty();
   }
 
   /** Applies {@code next} to the result. A refusal is passed on unchanged. */

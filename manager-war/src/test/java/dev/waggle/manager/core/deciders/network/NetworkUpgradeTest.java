@@ -91,7 +91,8 @@ class NetworkUpgradeTest {
                           .get(1)
                           .bookkeeping()
                           .withNetwork(nodes.get(2).bookkeeping().network())));
-          draft.put(swarm.service("other").withSpec(named).withEndpoint(Endpoint.asAskedBy(named)));
+          draft.put(
+              swarm.service("other").withSpec(named).withEndpoint(Endpoint.EMPTY.changedTo(named)));
           draft.put(swarm.service("web").withUpdatedAt(Instant.EPOCH));
         });
 

@@ -5,6 +5,7 @@ import static dev.waggle.manager.core.deciders.policy.Specs.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.manager.core.deciders.write.CronRuns;
 import dev.waggle.manager.core.state.ObjectKind;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.ServiceSpec;

@@ -29,12 +29,10 @@ public record Endpoint(
   public static final Endpoint EMPTY =
       new Endpoint(EndpointSpec.EMPTY, Optional.empty(), Optional.empty());
 
-  /** Returns a service's endpoint before allocation. It is empty without ports and networks. */
-  public static Endpoint asAskedBy(ServiceSpec spec) {
-    return EMPTY.changedTo(spec);
-  }
-
-  /** Returns the endpoint for a new spec, keeping the VIPs and dynamically allocated ports. */
+  /**
+   * Returns the endpoint for that spec. It keeps the VIPs and the dynamic ports that were
+   * allocated, and is empty if the spec has neither ports nor networks.
+   */
   public Endpoint changedTo(ServiceSpec service) {
     EndpointSpec asked = service.endpointSpec().orElse(EndpointSpec.EMPTY);
     Optional<List<PortConfig>> wanted = asked.ports().filter(all -> !all.isEmpty());

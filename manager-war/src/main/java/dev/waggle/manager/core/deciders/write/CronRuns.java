@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.deciders.policy;
+package dev.waggle.manager.core.deciders.write;
 
 import dev.waggle.manager.core.deciders.orchestrator.JobProgress;
 import dev.waggle.manager.core.state.ClusterState;
@@ -28,15 +28,11 @@ public final class CronRuns {
    *
    * @param forced whether the client asks for a run now
    */
-  public static Service written(
-      ClusterState state,
-      Optional<Service> before,
-      Service job,
-      boolean forced,
-      DecisionContext context) {
+  static Service written(
+      ClusterState state, Service before, Service job, boolean forced, DecisionContext context) {
     Schedule schedule = schedule(job);
     CronState cron = job.cron().orElseGet(() -> first(state, job, context));
-    if (before.flatMap(old -> old.policies().cron()).filter(schedule::hasSameInstants).isEmpty()) {
+    if (before.policies().cron().filter(schedule::hasSameInstants).isEmpty()) {
       cron = fromNow(cron, schedule, context);
     }
     Service written =
@@ -84,12 +80,12 @@ public final class CronRuns {
         cron, schedule, Collections.max(List.of(cron.countedTo(), context.wallClock())));
   }
 
-  static CronState countedTo(CronState cron, Schedule schedule, Instant instant) {
+  public static CronState countedTo(CronState cron, Schedule schedule, Instant instant) {
     return cron.withCountedTo(instant).withNext(schedule.after(instant).findFirst());
   }
 
   /** Starts the job's next run, replacing any run in progress. */
-  static Service begun(
+  public static Service begun(
       ClusterState state, Service job, Instant due, boolean forced, DecisionContext context) {
     CronState cron = closed(job, CronState.Result.REPLACED, "the next run began", context);
     return shown(
@@ -100,7 +96,7 @@ public final class CronRuns {
         context);
   }
 
-  static Service ended(Service job, Optional<String> failure, DecisionContext context) {
+  public static Service ended(Service job, Optional<String> failure, DecisionContext context) {
     CronState cron =
         closed(
             job,
@@ -130,13 +126,13 @@ public final class CronRuns {
    * Sets the status {@code completed}, so deploys do not wait. A forced run has no status, so its
    * client does wait.
    */
-  static Service shown(Service job, DecisionContext context) {
+  public static Service shown(Service job, DecisionContext context) {
     return isAwaited(job)
         ? job.withoutUpdateStatus()
         : Statuses.saying(job, UpdateState.COMPLETED, summary(job), context);
   }
 
-  static boolean isAwaited(Service job) {
+  public static boolean isAwaited(Service job) {
     return job.cron().flatMap(CronState::run).filter(CronState.Run::awaited).isPresent();
   }
 
@@ -168,7 +164,7 @@ public final class CronRuns {
     return job.policies().cron().orElseThrow();
   }
 
-  static Service with(Service job, CronState cron) {
+  public static Service with(Service job, CronState cron) {
     return job.withPolicyState(kept -> kept.withCron(Optional.of(cron)));
   }
 }

@@ -1,4 +1,4 @@
-package dev.waggle.manager.core.deciders.policy;
+package dev.waggle.manager.core.deciders.write;
 
 import dev.waggle.manager.core.state.decision.DecisionContext;
 import dev.waggle.model.object.Service;
@@ -9,11 +9,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /** Reports a policy's state in {@code UpdateStatus}, which the Docker CLI polls while it waits. */
-final class Statuses {
+public final class Statuses {
   private Statuses() {}
 
   /** Sets the update status, unless the service already has this state and message. */
-  static Service saying(
+  public static Service saying(
       Service service, UpdateState state, String message, DecisionContext context) {
     if (service
         .updateStatus()
@@ -28,5 +28,18 @@ final class Statuses {
             service.hold().map(Hold::since).or(() -> now),
             now.filter(any -> state == UpdateState.COMPLETED),
             message));
+  }
+
+  /** A job has no tasks to replace, so its rollback is complete at once. */
+  public static Service rollbackRequested(Service service, DecisionContext context) {
+    Optional<Instant> now = Optional.of(context.wallClock());
+    return service.withUpdateStatus(
+        service.spec().isJob()
+            ? new UpdateStatus(UpdateState.ROLLBACK_COMPLETED, now, now, "rollback completed")
+            : new UpdateStatus(
+                UpdateState.ROLLBACK_STARTED,
+                now,
+                Optional.empty(),
+                "manually requested rollback"));
   }
 }

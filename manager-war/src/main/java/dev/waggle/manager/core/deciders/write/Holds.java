@@ -1,8 +1,7 @@
-package dev.waggle.manager.core.deciders.policy;
+package dev.waggle.manager.core.deciders.write;
 
 import dev.waggle.manager.core.deciders.orchestrator.TaskDirt;
 import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
-import dev.waggle.manager.core.deciders.update.SpecChange;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.decision.DecisionContext;
@@ -15,26 +14,24 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Which writes of clients wait for a service's dependencies. {@link StartOrder} lets them go. */
+/** Decides which writes wait for a service's dependencies. {@code StartOrder} releases them. */
 public final class Holds {
   private Holds() {}
 
   /**
-   * The service as a client has written it: held, if it has a new spec or run.
+   * Notes a client's write, and holds the service if it has a new spec or run.
    *
-   * @param rollback a return to what has served is not held
+   * @param rollback a return to a spec that has run is not held
    */
-  public static Service written(
-      Draft draft,
-      Optional<Service> before,
-      Service after,
-      boolean rollback,
-      DecisionContext context) {
+  static Service written(Draft draft, Service after, boolean rollback, DecisionContext context) {
+    draft.markWritten(after.id());
     Optional<Hold.Previous> previous = after.hold().map(Hold::previous);
-    if (after.policies().dependsOn().isEmpty() && previous.isEmpty()) {
+    boolean willNotRun = after.isRunClosed() && after.cron().isEmpty();
+    if (willNotRun || (after.policies().dependsOn().isEmpty() && previous.isEmpty())) {
       return after;
     }
     ClusterState state = draft.state();
+    Optional<Service> before = state.services().get(after.id());
     boolean isNew =
         before
             .filter(old -> TaskDirt.isSameButForPlacement(TaskFactory.lastLetGo(old), after))
@@ -57,7 +54,7 @@ public final class Holds {
     }
     dropOutdated(draft, context, after);
     // A second rollback must not start what was held.
-    return released(rollback && previous.isPresent() ? SpecChange.withoutPrevious(after) : after);
+    return released(rollback && previous.isPresent() ? SpecRules.withoutPrevious(after) : after);
   }
 
   private static Service held(
@@ -73,8 +70,8 @@ public final class Holds {
     return with(service, new Hold(previous, since, unwritten, context.clusterMillis()));
   }
 
-  /** The tasks of a spec that was never let go must not start when its successor is. */
-  static void dropOutdated(Draft draft, DecisionContext context, Service service) {
+  /** Removes the waiting tasks of an earlier held spec, so that they never start. */
+  public static void dropOutdated(Draft draft, DecisionContext context, Service service) {
     if (service.hold().isPresent() && !service.previousSpecServes() && !service.spec().isJob()) {
       draft.state().tasksOf(service.id()).stream()
           .filter(
@@ -85,7 +82,7 @@ public final class Holds {
     }
   }
 
-  /** A run of a job with a schedule has begun. */
+  /** Holds the new run of a scheduled job that has dependencies. */
   static Service ofRun(Service job, DecisionContext context) {
     return job.policies().dependsOn().isEmpty() || job.hold().isPresent()
         ? job
@@ -94,11 +91,11 @@ public final class Holds {
             new Hold(Hold.Previous.NONE, context.wallClock(), List.of(), context.clusterMillis()));
   }
 
-  static Service with(Service service, Hold hold) {
+  public static Service with(Service service, Hold hold) {
     return service.withPolicyState(kept -> kept.withHold(Optional.of(hold)));
   }
 
-  static Service released(Service service) {
+  public static Service released(Service service) {
     return service.withPolicyState(kept -> kept.withHold(Optional.empty()));
   }
 }

@@ -1,5 +1,6 @@
-package dev.waggle.manager.core.deciders.policy;
+package dev.waggle.manager.core.deciders.write;
 
+import dev.waggle.manager.core.deciders.restart.RestartRule;
 import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.manager.core.state.Draft;
 import dev.waggle.manager.core.state.Rejection;
@@ -41,15 +42,15 @@ public final class PolicyAdmission {
    * Checks the spec's policies, and enables policies on the service. If an older version stored
    * labels that would be refused, they stay inactive, so that the service can still be changed.
    */
-  public static Verdict<Service> admit(
-      Draft draft, DecisionContext context, Service service, ServiceSpec spec) {
-    Policies wanted = Labels.policies(spec);
+  static Verdict<Service> admit(
+      Draft draft, DecisionContext context, Service service, Service next) {
+    Policies wanted = Labels.policies(next.spec());
     if (wanted.isEmpty()) {
-      return Verdict.accepted(service);
+      return Verdict.accepted(next);
     }
     ClusterState state = draft.state();
     Optional<Rejection> refusal =
-        conflict(state, service, spec, wanted)
+        conflict(state, service, next.spec(), wanted)
             .or(
                 () ->
                     Features.require(
@@ -57,13 +58,13 @@ public final class PolicyAdmission {
                         context,
                         wanted.volumes().isPresent() ? Feature.LOCAL_DATA : Feature.POLICIES));
     if (refusal.isEmpty()) {
-      return Verdict.accepted(service.withPolicyState(kept -> kept));
+      return Verdict.accepted(next.withPolicyState(kept -> kept));
     }
     boolean isStoredSo =
         state.services().contains(service.id())
             && service.bookkeeping().policy().isEmpty()
             && wanted.equals(Labels.policies(service.spec()));
-    return isStoredSo ? Verdict.accepted(service) : Verdict.refused(refusal.get());
+    return isStoredSo ? Verdict.accepted(next) : Verdict.refused(refusal.get());
   }
 
   /** Whether the service's policy labels are inactive because an older version stored them. */
@@ -78,7 +79,7 @@ public final class PolicyAdmission {
   }
 
   /** Returns a rejection if the policies cause a dependency cycle or conflicting pins. */
-  public static Optional<Rejection> conflict(
+  static Optional<Rejection> conflict(
       ClusterState state, Service service, ServiceSpec spec, Policies wanted) {
     return circle(state, service, wanted)
         .or(() -> wanted.pinned() ? scattered(state, service, spec, wanted) : Optional.empty())
@@ -127,7 +128,7 @@ public final class PolicyAdmission {
               || !mounted.equals(next)
               || !next.stream().allMatch(service.policies().volumeRules()::covers);
       if (node != null && isNews && !mounted.isEmpty()) {
-        if (!service.policies().pinned() && !VolumePinner.hasStarted(task)) {
+        if (!service.policies().pinned() && !RestartRule.hasStarted(task)) {
           lastRanOn(state, task, mounted).ifPresent(earlier -> pins.take(mounted, earlier));
         }
         Optional<String> refusal = pins.refusal(next, node);
@@ -147,7 +148,7 @@ public final class PolicyAdmission {
   /** Returns the node on which the service last ran with one of these volumes. */
   private static Optional<Node> lastRanOn(ClusterState state, Task task, List<LocalData> mounted) {
     return state.tasksOf(task.serviceId().orElseThrow()).stream()
-        .filter(VolumePinner::hasStarted)
+        .filter(RestartRule::hasStarted)
         .filter(other -> mounted.stream().anyMatch(new TaskData(state, other)::mounts))
         .max(Comparator.comparingLong(other -> other.bookkeeping().createdAtMillis()))
         .flatMap(Task::nodeId)

@@ -1,0 +1,144 @@
+package dev.waggle.manager.core.deciders.write;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Stamps;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.policy.Labels;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.task.TaskState;
+import java.util.Optional;
+
+/** The rules of {@link SpecWrite} for policies and jobs. */
+public final class PolicyRules {
+  private PolicyRules() {}
+
+  /** Refuses labels that the swarm cannot follow. Only a whole spec brings new ones. */
+  static Verdict<Service> admission(SpecWrite write, Service next) {
+    return switch (write.cause()) {
+      case CREATE, UPDATE, STACK_ROLLBACK ->
+          PolicyAdmission.admit(write.draft(), write.context(), write.before(), next);
+      case ADJUST, REPLACE_SECRET, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK -> Verdict.accepted(next);
+    };
+  }
+
+  /** Stores the policies that the labels ask for. An autoscaled service keeps its replicas. */
+  static Service policiesAndReplicas(SpecWrite write, Service next) {
+    return switch (write.cause()) {
+      case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, STACK_ROLLBACK ->
+          withPolicies(next, write.origin().spec().replicas());
+      // The failed update may have changed the count, so the one before it returns.
+      case AUTO_ROLLBACK -> withPolicies(next, next.spec().replicas());
+      case AUTOSCALE -> next;
+    };
+  }
+
+  private static Service withPolicies(Service next, long replicas) {
+    if (next.bookkeeping().policy().isEmpty()) {
+      return next;
+    }
+    Policies policies = Labels.policies(next.spec());
+    ServiceSpec spec = keepReplicas(next.spec(), replicas);
+    boolean scalesAlike =
+        spec.replicas() > 0 && policies.autoscale().equals(next.policies().autoscale());
+    return next.withSpec(spec)
+        .withPolicyState(
+            kept ->
+                kept.withPolicies(policies)
+                    .withBeyondMax(kept.beyondMax() && scalesAlike)
+                    .withWrittenOver(next.version().index())
+                    .withCron(kept.cron().filter(any -> policies.cron().isPresent())));
+  }
+
+  /** The spec as it is stored over a service that has {@code present} replicas. */
+  public static ServiceSpec keepReplicas(ServiceSpec spec, long present) {
+    return Labels.policies(spec).autoscale().map(auto -> auto.written(spec, present)).orElse(spec);
+  }
+
+  /** The spec that a client's rollback would store. */
+  public static Optional<ServiceSpec> specAfterRollback(Service service) {
+    long present = service.spec().replicas();
+    return service.previousSpec().map(spec -> withPolicies(service.withSpec(spec), present).spec());
+  }
+
+  /** A write that starts from the committed service keeps this round's job run and policy state. */
+  static Service sameRound(SpecWrite write, Service next) {
+    Service before = write.before();
+    return switch (write.cause()) {
+      case ADJUST, REPLACE_SECRET ->
+          withPolicies(
+              next.withJobStatus(before.jobStatus())
+                  .withBookkeeping(next.bookkeeping().withPolicy(before.bookkeeping().policy())),
+              next.spec().replicas());
+      case CREATE, UPDATE, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK -> next;
+    };
+  }
+
+  /** Only a client that sends a spec without the label may separate a task from its data. */
+  static Service keepPin(SpecWrite write, Service next) {
+    Policies pinned = next.policies().withPinned(true).withAutoscale(Optional.empty());
+    return switch (write.cause()) {
+      case CREATE, UPDATE, AUTOSCALE -> next;
+      case ADJUST, REPLACE_SECRET, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK ->
+          write.before().policies().pinned()
+              ? next.withPolicyState(kept -> kept.withPolicies(pinned))
+              : next;
+    };
+  }
+
+  /** A job runs with each write of a client. One with a schedule runs only if it is forced. */
+  static Service jobRun(SpecWrite write, Service next) {
+    // Clients that do not know the counter send 0.
+    boolean forced = force(next) != 0 && force(next) != force(write.before());
+    return switch (write.cause()) {
+      case CREATE, UPDATE, ADJUST -> run(write, next, forced);
+      case ROLLBACK -> run(write, next, false);
+      // An old migration must not run again.
+      case STACK_ROLLBACK ->
+          isUnscheduledJob(next)
+              ? closeRun(
+                  write.draft(), write.isNew() ? run(write, next, false) : next, write.context())
+              : run(write, next, false);
+      case REPLACE_SECRET, AUTOSCALE, AUTO_ROLLBACK -> next;
+    };
+  }
+
+  private static Service run(SpecWrite write, Service next, boolean forced) {
+    if (next.policies().cron().isPresent()) {
+      return CronRuns.written(write.draft().state(), write.before(), next, forced, write.context());
+    }
+    return next.spec().isJob() ? next.inNextRun(write.context().wallClock()) : next;
+  }
+
+  private static long force(Service service) {
+    return service.spec().taskTemplateOrEmpty().forceUpdateOrZero();
+  }
+
+  private static boolean isUnscheduledJob(Service service) {
+    return service.spec().isJob() && service.policies().cron().isEmpty();
+  }
+
+  /**
+   * Returns the job so that no further task starts. A running one may be a migration, and stays.
+   */
+  public static Service closeRun(Draft draft, Service job, DecisionContext context) {
+    draft.state().tasksOf(job.id()).stream()
+        .filter(task -> task.state().isBefore(TaskState.STARTING))
+        .forEach(task -> draft.put(Stamps.desired(task, TaskState.SHUTDOWN, context)));
+    return Holds.released(job)
+        .withoutUpdateStatus()
+        .withPolicyState(kept -> kept.withRunClosed(true));
+  }
+
+  /** Holds a client's new spec or run until the service's dependencies are ready. */
+  static Service startOrder(SpecWrite write, Service next) {
+    return switch (write.cause()) {
+      case CREATE, UPDATE, ADJUST -> Holds.written(write.draft(), next, false, write.context());
+      case ROLLBACK, STACK_ROLLBACK -> Holds.written(write.draft(), next, true, write.context());
+      case AUTO_ROLLBACK -> next.hold().isPresent() ? Holds.released(next) : next;
+      case REPLACE_SECRET, AUTOSCALE -> next;
+    };
+  }
+}

@@ -1,0 +1,113 @@
+package dev.waggle.manager.core.deciders.write;
+
+import dev.waggle.manager.core.deciders.orchestrator.TaskFactory;
+import dev.waggle.manager.core.state.ClusterState;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.manager.core.state.lookup.NetworkTargets;
+import dev.waggle.manager.core.state.lookup.PublishedPorts;
+import dev.waggle.manager.core.state.lookup.UsedPayloads;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.UpdateRun;
+import java.util.Optional;
+
+/** The rules of {@link SpecWrite} for updates and rollbacks. */
+final class SpecRules {
+  private SpecRules() {}
+
+  /** Chooses the spec that a rollback will restore. */
+  static Service previousSpec(SpecWrite write, Service next) {
+    return switch (write.cause()) {
+      case CREATE, AUTOSCALE -> next;
+      // A held spec has never run, so no rollback may lead to it.
+      case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
+          write.isNew() ? next : withPrevious(next, TaskFactory.lastLetGo(write.origin()));
+      // As in Docker, a second rollback undoes the first.
+      case ROLLBACK -> withPrevious(next, write.before());
+      case AUTO_ROLLBACK -> withoutPrevious(next);
+    };
+  }
+
+  private static Service withPrevious(Service next, Service previous) {
+    return next.withPreviousSpec(previous.spec())
+        .withBookkeeping(
+            next.bookkeeping()
+                .withPreviousSpecVersion(previous.bookkeeping().specVersion())
+                .withPreviousRegistryAuth(previous.bookkeeping().registryAuth()));
+  }
+
+  static Service withoutPrevious(Service next) {
+    Service.Bookkeeping kept = next.bookkeeping().withPreviousSpecVersion(0);
+    return next.withoutPreviousSpec()
+        .withBookkeeping(kept.withPreviousRegistryAuth(Optional.empty()));
+  }
+
+  /** Sets the endpoint and the update status, and requests a run of the updater. */
+  static Service rollingUpdate(SpecWrite write, Service next) {
+    boolean rolls = !write.isNew() && !next.spec().isJob();
+    Optional<UpdateRun> run =
+        rolls ? Optional.of(UpdateRun.over(next.version().index())) : Optional.empty();
+    Service updated =
+        next.withEndpoint(next.endpoint().changedTo(next.spec()))
+            .withUpdatedAt(write.context().wallClock())
+            .withBookkeeping(next.bookkeeping().withUpdateRun(run));
+    return switch (write.cause()) {
+      case AUTOSCALE -> next;
+      case CREATE, UPDATE, ADJUST, REPLACE_SECRET ->
+          write.isNew() ? updated : updated.withoutUpdateStatus();
+      case ROLLBACK -> Statuses.rollbackRequested(updated, write.context());
+      // With this status a failure pauses, and does not return to the bad spec.
+      case STACK_ROLLBACK ->
+          rolls
+              ? Statuses.rollbackRequested(updated, write.context())
+              : updated.withoutUpdateStatus();
+      case AUTO_ROLLBACK -> updated; // the decider has put the failure into the status
+    };
+  }
+
+  /** A new spec takes the service's version, because its own log index is not known yet. */
+  static Service specVersion(SpecWrite write, Service next) {
+    Service.Bookkeeping old = write.origin().bookkeeping();
+    long fresh = next.version().index();
+    long version =
+        switch (write.cause()) {
+          case CREATE, AUTOSCALE -> old.specVersion();
+          // Tasks do not see the replicas, so scaling stores no copy of the spec.
+          case UPDATE, ADJUST, REPLACE_SECRET, STACK_ROLLBACK ->
+              TaskFactory.retainedSpec(next).equals(TaskFactory.retainedSpec(write.origin()))
+                  ? old.specVersion()
+                  : fresh;
+          case ROLLBACK, AUTO_ROLLBACK ->
+              write.registryAuth().equals(old.previousRegistryAuth())
+                  ? old.previousSpecVersion()
+                  : fresh;
+        };
+    return next.withBookkeeping(next.bookkeeping().withSpecVersion(version));
+  }
+
+  /** Refuses a previous spec that no longer fits the swarm. */
+  static Verdict<Service> rollbackConflicts(SpecWrite write, Service next) {
+    ClusterState state = write.draft().state();
+    Optional<Rejection> refusal =
+        switch (write.cause()) {
+          // Commands check a whole spec in Docker's order. A partial change claims nothing new.
+          case CREATE, UPDATE, STACK_ROLLBACK, ADJUST, REPLACE_SECRET, AUTOSCALE ->
+              Optional.empty();
+          case ROLLBACK ->
+              unavailable(state, next)
+                  .or(
+                      () ->
+                          PolicyAdmission.conflict(
+                              state, write.before(), next.spec(), next.policies()));
+          // Nobody is there to resolve a policy conflict. A refusal would keep the failed release.
+          case AUTO_ROLLBACK -> unavailable(state, next);
+        };
+    return Verdict.of(next, refusal);
+  }
+
+  private static Optional<Rejection> unavailable(ClusterState state, Service next) {
+    return UsedPayloads.missing(state, next.spec())
+        .or(() -> NetworkTargets.refusal(state, next.spec()))
+        .or(() -> PublishedPorts.conflict(state, next.spec(), Optional.of(next)));
+  }
+}

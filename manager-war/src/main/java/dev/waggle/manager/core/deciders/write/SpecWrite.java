@@ -1,0 +1,146 @@
+package dev.waggle.manager.core.deciders.write;
+
+import dev.waggle.manager.core.state.Draft;
+import dev.waggle.manager.core.state.Rejection;
+import dev.waggle.manager.core.state.decision.DecisionContext;
+import dev.waggle.manager.core.state.decision.Verdict;
+import dev.waggle.model.id.ServiceId;
+import dev.waggle.model.meta.Version;
+import dev.waggle.model.object.Service;
+import dev.waggle.model.object.service.Endpoint;
+import dev.waggle.model.policy.Policies;
+import dev.waggle.model.spec.service.ServiceSpec;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/**
+ * One write of a service's spec. The caller validates the request, and the rules do the rest.
+ *
+ * @param before the service as this round has it so far
+ * @param registryAuth the credentials for the image of {@code spec}
+ */
+public record SpecWrite(
+    Cause cause,
+    Draft draft,
+    DecisionContext context,
+    Service before,
+    ServiceSpec spec,
+    Optional<String> registryAuth) {
+  /** Each rule switches over {@link Cause} without a default, so that it cannot forget one. */
+  private interface Rule {
+    Verdict<Service> apply(SpecWrite write, Service next);
+  }
+
+  private static final List<Rule> RULES =
+      List.of(
+          PolicyRules::admission,
+          change(SpecRules::previousSpec),
+          change(SpecRules::rollingUpdate),
+          change(PolicyRules::policiesAndReplicas),
+          change(SpecRules::specVersion),
+          change(PolicyRules::sameRound),
+          change(PolicyRules::keepPin),
+          SpecRules::rollbackConflicts,
+          // The rest may change tasks, and must not refuse: a decider's draft is never dropped.
+          change(PolicyRules::jobRun),
+          change(PolicyRules::startOrder));
+
+  private static Rule change(BiFunction<SpecWrite, Service, Service> rule) {
+    return (write, next) -> Verdict.accepted(rule.apply(write, next));
+  }
+
+  /** Applies the rules, and puts the service into the draft unless one refuses. */
+  public Verdict<ServiceId> store() {
+    Service first = origin().withSpec(spec);
+    Verdict<Service> verdict =
+        Verdict.accepted(first.withBookkeeping(first.bookkeeping().withRegistryAuth(registryAuth)));
+    for (Rule rule : RULES) {
+      verdict = verdict.then(next -> rule.apply(this, next));
+    }
+    return verdict.then(
+        next -> {
+          draft.put(next);
+          return Verdict.accepted(next.id());
+        });
+  }
+
+  /** A write that keeps the service's credentials. */
+  public static SpecWrite of(
+      Cause cause, Draft draft, DecisionContext context, Service service, ServiceSpec spec) {
+    return new SpecWrite(
+        cause, draft, context, service, spec, service.bookkeeping().registryAuth());
+  }
+
+  /** A write of the previous spec, which the service must have. */
+  public static SpecWrite ofPrevious(
+      Cause cause, Draft draft, DecisionContext context, Service service, Optional<String> auth) {
+    return new SpecWrite(
+        cause, draft, context, service, service.previousSpec().orElseThrow(), auth);
+  }
+
+  /** A write that creates the service. */
+  public static SpecWrite ofNew(
+      Cause cause, Draft draft, DecisionContext context, ServiceSpec spec, Optional<String> auth) {
+    Service service =
+        new Service(
+            new ServiceId(context.freshId()),
+            Version.NONE,
+            context.wallClock(),
+            context.wallClock(),
+            spec,
+            Optional.empty(),
+            Endpoint.EMPTY,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Service.Bookkeeping.NONE);
+    return new SpecWrite(cause, draft, context, service, spec, auth);
+  }
+
+  /**
+   * The service from which the write starts. Partial changes in one round are one update from the
+   * committed spec: two would share a spec version, and a rollback would stop half-way.
+   */
+  Service origin() {
+    return switch (cause) {
+      case ADJUST, REPLACE_SECRET -> draft.base().services().get(before.id()).orElse(before);
+      case CREATE, UPDATE, AUTOSCALE, ROLLBACK, AUTO_ROLLBACK, STACK_ROLLBACK -> before;
+    };
+  }
+
+  /** Whether this round creates the service. */
+  boolean isNew() {
+    return !draft.base().services().contains(before.id());
+  }
+
+  /**
+   * Refuses a partial change after a rollback in the same round: the committed spec would become
+   * the previous one again.
+   */
+  public static Optional<Rejection> justRolledBack(Draft draft, Service service) {
+    ServiceSpec committed = draft.base().services().get(service.id()).orElse(service).spec();
+    String why = " has just been rolled back: change it in a later request";
+    return service.updateStatus().isPresent() && !committed.equals(service.spec())
+        ? Optional.of(Rejection.conflict("service " + service.name() + why))
+        : Optional.empty();
+  }
+
+  /** Frees the service's ports and dependencies during a deploy, which must put it back. */
+  public static void suspendClaims(Draft draft, Service service) {
+    Service free =
+        service
+            .withEndpoint(Endpoint.EMPTY)
+            .withSpec(service.spec().withEndpointSpec(Optional.empty()));
+    Policies policies = service.policies().withDependsOn(List.of());
+    draft.put(
+        free.policies().isEmpty()
+            ? free
+            : free.withPolicyState(kept -> kept.withPolicies(policies)));
+  }
+
+  @Override
+  public String toString() {
+    return "SpecWrite[" + cause + " " + before.name() + "]"; // without the credentials
+  }
+}
