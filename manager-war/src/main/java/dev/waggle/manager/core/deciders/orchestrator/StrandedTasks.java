@@ -70,7 +70,7 @@ public final class StrandedTasks implements Decider {
 
       if (service != null
           && isDue(service, task)
-          && !hasData(state, pins, service, task)
+          && !new TaskData(state, task).isTiedToNode(pins)
           && fits.computeIfAbsent(service.id(), id -> fitsAnywhere(state, checks, service))) {
         replacement.withdraw(draft, context, service, task);
       }
@@ -112,13 +112,5 @@ public final class StrandedTasks implements Decider {
         && DesiredState.isOfThisRun(service, task)
         && JobProgress.mayGetTask(service, Place.of(service, task))
         && task.openMove().isEmpty();
-  }
-
-  /** Includes unpinned data: the network may recover and the task write before it is stopped. */
-  private static boolean hasData(ClusterState state, VolumePins pins, Service service, Task task) {
-    return !pins.ties(task).isEmpty()
-        || !new TaskData(state, task).claimed().isEmpty()
-        || (VolumePins.isSingle(service.spec())
-            && task.dataHint().lastNode().equals(task.nodeId()));
   }
 }

@@ -14,9 +14,7 @@ import dev.waggle.model.id.NodeId;
 import dev.waggle.model.object.Service;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.service.EndedMove;
-import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Label;
-import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.policy.Policies;
 import dev.waggle.model.policy.RunOptions;
 import dev.waggle.model.spec.container.ContainerSpec;
@@ -26,8 +24,6 @@ import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.spec.service.TaskSpec;
 import dev.waggle.model.spec.service.UpdateOrder;
-import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.model.template.SpecTemplates;
 import java.time.Duration;
@@ -35,6 +31,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Decides whether the rebalancer may move a service's tasks, and which nodes it must avoid. */
 public record Mobility(ClusterState state, Service service) {
@@ -62,9 +59,9 @@ public record Mobility(ClusterState state, Service service) {
     if (Label.REBALANCE.is(service.spec().labelsOrEmpty(), "never")) {
       return Optional.of("its label " + Label.REBALANCE.key() + " says never");
     }
+    // The label accepts only the loss of data that the spec shows.
     if (!policies.volumeRules().perNode()
-        && state.tasksOf(service.id()).stream()
-            .anyMatch(task -> DesiredState.isWanted(task) && hasImageVolume(task))) {
+        && wantedTasks().anyMatch(data -> data.hasVolumeBeyond(service.spec()))) {
       return Optional.of("it has data in its image's VOLUME");
     }
     return policies.rebalance().isPresent() ? Optional.empty() : risk(service);
@@ -73,23 +70,13 @@ public record Mobility(ClusterState state, Service service) {
   /** Whether the service is pinned by its own label, or mounts another service's pinned data. */
   boolean isPinned() {
     return service.policies().pinned()
-        || (VolumePins.follows(service)
-            && state.tasksOf(service.id()).stream()
-                .anyMatch(
-                    task ->
-                        DesiredState.isWanted(task)
-                            && new TaskData(state, task)
-                                .guard()
-                                .filter(guard -> !guard.pinned().isEmpty())
-                                .isPresent()));
+        || (VolumePins.follows(service) && wantedTasks().anyMatch(TaskData::hasPinnedData));
   }
 
-  /** Whether the image added a volume. The label accepts data loss only for the spec's mounts. */
-  private boolean hasImageVolume(Task task) {
-    return task.anonymousVolumes().size()
-        > service.spec().taskTemplateOrEmpty().containerOrEmpty().mountsOrEmpty().stream()
-            .filter(AnonymousVolumes::isAnonymous)
-            .count();
+  private Stream<TaskData> wantedTasks() {
+    return state.tasksOf(service.id()).stream()
+        .filter(DesiredState::isWanted)
+        .map(task -> new TaskData(state, task));
   }
 
   /** Returns why a move is risky: data stays behind, or two tasks of a slot must not overlap. */
@@ -97,19 +84,9 @@ public record Mobility(ClusterState state, Service service) {
     ServiceSpec spec = service.spec();
     TaskSpec task = spec.taskTemplateOrEmpty();
     ContainerSpec container = task.containerOrEmpty();
-    if (container.mountsOrEmpty().stream().anyMatch(LocalVolumes::isLocal)) {
-      return Optional.of("it has a volume on its node's disk");
-    } else if (container.mountsOrEmpty().stream().anyMatch(LocalVolumes::isOfPlugin)) {
-      return Optional.of("it has a plugin's volume, which may stay with its node");
-    } else if (container.mountsOrEmpty().stream().anyMatch(Mount::isCluster)) {
-      // The new task starts first: it would wait, or take another volume of the group.
-      return Optional.of("it has a cluster volume");
-    } else if (container.mountsOrEmpty().stream()
-        .anyMatch(
-            mount ->
-                mount.kind().equals(Optional.of(MountType.BIND))
-                    && !mount.readOnly().orElse(false))) {
-      return Optional.of("it has a writable bind mount");
+    Optional<String> data = TaskData.riskOfMove(container.mountsOrEmpty());
+    if (data.isPresent()) {
+      return data;
     } else if (spec.endpointSpec().orElse(EndpointSpec.EMPTY).portsOrEmpty().stream()
         .anyMatch(port -> port.publishModeOrDefault() == PublishMode.HOST)) {
       return Optional.of("it publishes a port in host mode");

@@ -62,12 +62,7 @@ public final class HistoryTrimmer implements Decider {
     List<Task> surplus = TaskReaper.surplus(state, slot, 1, nowMillis);
     Optional<Task> kept =
         surplus.stream()
-            .map(task -> new TaskData(state, task))
-            .filter(
-                data ->
-                    data.hasRun()
-                        && !(data.mounted().isEmpty() && data.task().anonymousVolumes().isEmpty()))
-            .map(TaskData::task)
+            .filter(task -> new TaskData(state, task).hasRunWithData())
             .max(Comparator.comparingLong(task -> task.bookkeeping().createdAtMillis()));
     return surplus.stream().filter(task -> !kept.equals(Optional.of(task)));
   }

@@ -7,12 +7,9 @@ import dev.waggle.model.object.Node;
 import dev.waggle.model.object.RetainedSpec;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.object.node.NodeState;
-import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.spec.Availability;
 import dev.waggle.model.spec.service.RestartCondition;
 import dev.waggle.model.spec.service.TaskSpec;
-import dev.waggle.model.spec.volume.Mount;
-import dev.waggle.model.spec.volume.MountType;
 import java.util.Optional;
 
 /**
@@ -118,23 +115,8 @@ public final class NodeStanding {
     }
     TaskData data = new TaskData(state, task);
     TaskSpec spec = state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
-    // A node reports the image's volumes only once the container exists.
-    boolean knowsVolumes =
-        task.status().containerStatus().filter(own -> !own.containerId().isEmpty()).isPresent();
-    boolean hasData =
-        (!knowsVolumes && data.isSoleWriter())
-            || !data.mounted().isEmpty()
-            || spec.containerOrEmpty().mountsOrEmpty().stream().anyMatch(NodeStanding::mayHoldData);
     return data.service().filter(Place::isOnNodes).isEmpty()
         && spec.restartOrDefault().conditionOrDefault() != RestartCondition.NONE
-        && (!hasData || TaskData.ignoresPins(data.policies()));
-  }
-
-  /** Whether the mount may hold local data, including kinds that cannot be pinned. */
-  private static boolean mayHoldData(Mount mount) {
-    String source = mount.source().orElse("");
-    return mount.kind().equals(Optional.of(MountType.BIND))
-        ? !mount.readOnly().orElse(false) && !source.endsWith(".sock")
-        : LocalVolumes.isOfPlugin(mount) || (LocalVolumes.isLocal(mount) && source.contains("{{"));
+        && !data.staysThroughShutdown();
   }
 }

@@ -8,7 +8,12 @@ import dev.waggle.model.object.Task;
 import dev.waggle.model.policy.AnonymousVolumes;
 import dev.waggle.model.policy.Labels;
 import dev.waggle.model.policy.LocalData;
+import dev.waggle.model.policy.LocalVolumes;
 import dev.waggle.model.policy.Policies;
+import dev.waggle.model.spec.service.ServiceSpec;
+import dev.waggle.model.spec.service.TaskSpec;
+import dev.waggle.model.spec.volume.Mount;
+import dev.waggle.model.spec.volume.MountType;
 import dev.waggle.model.task.TaskState;
 import dev.waggle.protocol.data.DataGuard;
 import java.util.List;
@@ -133,5 +138,68 @@ public record TaskData(ClusterState state, Task task) {
         || task.state() == TaskState.COMPLETE
         || task.bookkeeping().startedAtMillis().isPresent()
         || task.status().containerStatus().filter(container -> container.pid() > 0).isPresent();
+  }
+
+  public boolean hasRunWithData() {
+    return hasRun() && !(mounted().isEmpty() && task.anonymousVolumes().isEmpty());
+  }
+
+  public boolean hasPinnedData() {
+    return guard().filter(guard -> !guard.pinned().isEmpty()).isPresent();
+  }
+
+  /** Whether the task has more anonymous volumes than the spec, as from an image's VOLUME. */
+  public boolean hasVolumeBeyond(ServiceSpec spec) {
+    return task.anonymousVolumes().size()
+        > mountsOf(spec.taskTemplateOrEmpty()).filter(AnonymousVolumes::isAnonymous).count();
+  }
+
+  /** Data that is not pinned yet counts, too: the task may start and write at any moment. */
+  public boolean isTiedToNode(VolumePins pins) {
+    boolean single = service().map(Service::spec).filter(VolumePins::isSingle).isPresent();
+    return !pins.ties(task).isEmpty()
+        || !claimed().isEmpty()
+        || (single && task.dataHint().lastNode().equals(task.nodeId()));
+  }
+
+  /** Whether local data, pinned or not, keeps the task on a node that shuts down. */
+  boolean staysThroughShutdown() {
+    TaskSpec spec = state.specOf(task).map(RetainedSpec::taskTemplate).orElse(TaskSpec.EMPTY);
+    // A node reports the image's volumes together with the container.
+    boolean knowsVolumes =
+        task.status().containerStatus().filter(own -> !own.containerId().isEmpty()).isPresent();
+    return !ignoresPins(policies())
+        && ((!knowsVolumes && isSoleWriter())
+            || !mounted().isEmpty()
+            || mountsOf(spec).anyMatch(TaskData::mayHoldData));
+  }
+
+  private static Stream<Mount> mountsOf(TaskSpec spec) {
+    return spec.containerOrEmpty().mountsOrEmpty().stream();
+  }
+
+  /** Whether the mount may hold local data, including kinds that cannot be pinned. */
+  private static boolean mayHoldData(Mount mount) {
+    String source = mount.source().orElse("");
+    return mount.kind().equals(Optional.of(MountType.BIND))
+        ? !mount.readOnly().orElse(false) && !source.endsWith(".sock")
+        : LocalVolumes.isOfPlugin(mount) || (LocalVolumes.isLocal(mount) && source.contains("{{"));
+  }
+
+  /** Why a task with these mounts could lose its data in a move. */
+  public static Optional<String> riskOfMove(List<Mount> mounts) {
+    if (mounts.stream().anyMatch(LocalVolumes::isLocal)) {
+      return Optional.of("it has a volume on its node's disk");
+    } else if (mounts.stream().anyMatch(LocalVolumes::isOfPlugin)) {
+      return Optional.of("it has a plugin's volume, which may stay with its node");
+    } else if (mounts.stream().anyMatch(Mount::isCluster)) {
+      // The new task starts first: it would wait, or take another volume of the group.
+      return Optional.of("it has a cluster volume");
+    }
+    return mounts.stream()
+        .filter(mount -> mount.kind().equals(Optional.of(MountType.BIND)))
+        .filter(mount -> !mount.readOnly().orElse(false))
+        .findAny()
+        .map(any -> "it has a writable bind mount");
   }
 }
