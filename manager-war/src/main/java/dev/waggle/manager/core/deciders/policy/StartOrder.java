@@ -152,6 +152,7 @@ public final class StartOrder implements Decider {
       if (refusal.isEmpty()) {
         return;
       }
+      why += UpdateFailure.noRollback(refusal.get());
     }
     draft.put(Statuses.saying(service, UpdateState.PAUSED, why, context));
   }

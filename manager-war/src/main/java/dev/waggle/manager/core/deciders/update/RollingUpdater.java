@@ -159,7 +159,7 @@ public final class RollingUpdater implements Decider {
         advance(draft, context, restored);
         return;
       }
-      cause += ", and it cannot be rolled back: " + refusal.get().reason();
+      cause += UpdateFailure.noRollback(refusal.get());
     }
     end(draft, context, UpdateStatuses.paused(service, "update paused" + cause));
   }

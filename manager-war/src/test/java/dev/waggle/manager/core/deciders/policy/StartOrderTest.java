@@ -8,12 +8,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.waggle.json.EngineJson;
 import dev.waggle.manager.core.ServiceFixture;
+import dev.waggle.manager.core.commands.network.NetworkCommands;
 import dev.waggle.manager.core.commands.payload.SecretCommands;
+import dev.waggle.manager.core.commands.service.ServiceCommands;
 import dev.waggle.manager.core.state.decision.Command;
 import dev.waggle.manager.core.state.decision.Verdict;
 import dev.waggle.model.object.Task;
 import dev.waggle.model.spec.SecretSpec;
 import dev.waggle.model.spec.container.SecretReference;
+import dev.waggle.model.spec.network.EndpointSpec;
+import dev.waggle.model.spec.network.NetworkSpec;
 import dev.waggle.model.spec.service.ServiceSpec;
 import dev.waggle.model.task.TaskState;
 import java.util.List;
@@ -162,6 +166,31 @@ class StartOrderTest {
 
     assertThat(world.status("shop_app")).startsWith("rollback_completed").contains("shop_migrate");
     assertThat(world.running("shop_app")).isEqualTo(serving);
+  }
+
+  @Test
+  void a_held_update_that_cannot_go_back_says_why() {
+    String ingress = "{\"Name\":\"ingress\",\"Driver\":\"overlay\",\"Ingress\":true}";
+    world.submit(NetworkCommands.create(EngineJson.api().fromJson(ingress, NetworkSpec.class)));
+    world.deploy(onPort80(app(1), "host"), migrate(1), DB);
+    migration(TaskState.COMPLETE);
+    ServiceFixture app =
+        service("app").updating(config -> config.withFailureAction(Optional.of("rollback")));
+    world.deploy(DB, migrate(2), app(app, 2), onPort80(spec(service("other")), "ingress"));
+    migration(TaskState.FAILED);
+
+    assertThat(world.status("shop_app"))
+        .startsWith("paused: waits for shop_migrate")
+        .contains("it cannot be rolled back: port '80' is already in use by service 'other'");
+    world.submit(ServiceCommands.remove("other"));
+    assertThat(world.status("shop_app")).startsWith("rollback_");
+  }
+
+  private static ServiceSpec onPort80(ServiceSpec spec, String mode) {
+    String json =
+        "{\"Ports\":[{\"TargetPort\":80,\"PublishedPort\":80,\"PublishMode\":\"%s\"}]}"
+            .formatted(mode);
+    return spec.withEndpointSpec(Optional.of(EngineJson.api().fromJson(json, EndpointSpec.class)));
   }
 
   @Test
