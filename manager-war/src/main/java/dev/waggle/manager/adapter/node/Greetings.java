@@ -8,7 +8,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Reads the plain-text banner of a node that cannot serve TLS yet. It is not authenticated. */
+/** Reads the plain-text greeting of a node that cannot serve TLS yet. It is not authenticated. */
 public final class Greetings {
 
   private static final Duration STARTING_PATIENCE = Duration.ofSeconds(1);
@@ -26,7 +26,7 @@ public final class Greetings {
   }
 
   /**
-   * Returns the banner's text after the prefix; empty if there is no such banner.
+   * Returns the greeting's text after the prefix; empty if there is no such greeting.
    *
    * @param patience the timeout for connecting, and again for reading
    */
@@ -36,7 +36,7 @@ public final class Greetings {
       socket.connect(Addressing.socketAddress(address), millis);
       socket.setSoTimeout(millis);
       byte[] said = new byte[MOST_BYTES];
-      // The banner fits into one packet. More reads would let a slow peer hold this thread.
+      // The greeting fits into one packet. More reads would let a slow peer hold this thread.
       int length = Math.max(0, socket.getInputStream().read(said));
       return Optional.of(new String(said, 0, length, US_ASCII))
           .filter(text -> text.startsWith(prefix))

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The plain-text banner that a locked manager sends on its cluster port. The manager has no TLS
- * key, so the banner proves no more than a TCP probe.
+ * The plain-text greeting that a locked manager sends on its cluster port. The manager has no TLS
+ * key, so the greeting proves no more than a TCP probe.
  *
  * @param bootId the boot id of the manager's machine
  * @param epoch the epoch of its swarm; empty while that must not be announced
@@ -37,7 +37,7 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
   }
 
   /**
-   * Reads a node's banner. Blocks for a second at most.
+   * Reads a node's greeting. Blocks for a second at most.
    *
    * @param address host and port of its cluster port
    * @return empty unless the node reports that it is locked
@@ -46,7 +46,7 @@ public record LockedGreeting(String bootId, Optional<Epoch> epoch) {
     return hear(node, address, PATIENCE);
   }
 
-  /** Reads a node's banner, with this timeout for connecting and again for reading. */
+  /** Reads a node's greeting, with this timeout for connecting and again for reading. */
   public static Optional<LockedGreeting> hear(NodeId node, String address, Duration patience) {
     try {
       return Greetings.after(prefix(node), address, patience).map(LockedGreeting::parse);
