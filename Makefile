@@ -84,7 +84,7 @@ $(RELEASED_DIR)/built:
 app-servers: ## run waggle.ear on Payara Server, WildFly and Open Liberty, each alone and all in one swarm. SERVERS=wildfly takes only that one (needs dockerd and root; downloads 800 MB)
 	$(ITS) -P$(or $(SERVERS),$(ALL_SERVERS)) -Dit.test='*ServersIT' -Dwaggle.test.jvms=1
 
-dist: ## write the archive, the Debian package and the SBOM to target/dist; with JDK 25 also those with their own Java. JAVA=17 or JAVA=21 builds only those for that Java, on a newer JDK
+dist: ## write the archive, the client archive, the Debian package and the SBOM to target/dist; with JDK 25 also those with their own Java. JAVA=17 or JAVA=21 builds only those for that Java, on a newer JDK
 	$(DIST) package -DskipTests
 
 image: dist ## import the container image waggle:VERSION into the engine that docker uses (needs root and mmdebstrap)

@@ -44,6 +44,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <jackson.version>2.21.9</jackson.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <picocli.version>4.7.7</picocli.version>
     <pcollections.version>4.0.2</pcollections.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
@@ -279,6 +280,11 @@
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>${snakeyaml-engine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>${picocli.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -133,6 +133,13 @@
                   </includes>
                   <filtering>true</filtering>
                 </resource>
+                <!-- bin/waggle prints the help from it. -->
+                <resource>
+                  <directory>../docs</directory>
+                  <includes>
+                    <include>commands.md</include>
+                  </includes>
+                </resource>
               </resources>
             </configuration>
           </execution>
@@ -227,6 +234,12 @@
                   <artifactId>jackson-dataformat-cbor</artifactId>
                   <outputDirectory>${node.dir}/lib</outputDirectory>
                   <destFileName>jackson-dataformat-cbor.jar</destFileName>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>info.picocli</groupId>
+                  <artifactId>picocli</artifactId>
+                  <outputDirectory>${node.dir}/lib</outputDirectory>
+                  <destFileName>picocli.jar</destFileName>
                 </artifactItem>
                 <!-- waggle stack loads Compose files. -->
                 <artifactItem>

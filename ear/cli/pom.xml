@@ -14,8 +14,8 @@
 
   <dependencies>
     <dependency>
-      <groupId>dev.waggle</groupId>
-      <artifactId>launcher</artifactId>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.waggle</groupId>

@@ -11,7 +11,7 @@
   </parent>
   <artifactId>dist</artifactId>
   <packaging>jar</packaging>
-  <description>The archive, the Debian package and the SBOM. Built only with -Pdist.</description>
+  <description>The archives, the Debian package and the SBOM. Built only with -Pdist.</description>
 
   <properties>
     <waggle.root>${project.basedir}/../..</waggle.root>
@@ -42,6 +42,10 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.waggle</groupId>
+      <artifactId>cli</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -90,13 +94,17 @@
                   <fileset dir="${waggle.root}/bin"/>
                 </copy>
                 <copy todir="${stage}/tree/lib">
-                  <fileset dir="${waggle.root}/ear/target/node" includes="*.war logging.properties version lib/ prometheus/ server/"/>
+                  <fileset dir="${waggle.root}/ear/target/node" includes="*.war commands.md logging.properties version lib/ prometheus/ server/"/>
                 </copy>
                 <copy todir="${stage}/tree/share/doc/waggle">
                   <fileset dir="${waggle.root}" includes="README.md docs/"/>
                 </copy>
                 <copy todir="${stage}/tree/share/waggle">
                   <fileset dir="src" includes="*.service *.timer waggle.default needrestart.conf"/>
+                </copy>
+                <copy file="src/client/waggle" todir="${stage}/client/bin"/>
+                <copy todir="${stage}/client/lib" flatten="true">
+                  <fileset dir="${stage}/tree/lib" includes="version lib/*.jar" excludes="lib/up.jar lib/http.jar"/>
                 </copy>
                 <java classname="dev.waggle.dist.Stage" fork="true" failonerror="true">
                   <classpath refid="maven.runtime.classpath"/>
@@ -135,6 +143,19 @@
             <goals>
               <goal>single</goal>
             </goals>
+          </execution>
+          <execution>
+            <id>client</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/assembly/client.xml</descriptor>
+              </descriptors>
+              <finalName>waggle-client-${project.version}</finalName>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,6 +1,5 @@
 package dev.waggle.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -16,14 +15,12 @@ import org.junit.jupiter.api.Test;
 
 /** The table of options in {@code bin/waggle}, the operator's handbook, and the code that reads. */
 class NodeOptionsTest {
-  /** A line of the table: an option, with the form of its value. */
-  private static final Pattern LINE = Pattern.compile("(?m)^  (--[a-z-]+(?:[= ]\\S+)?) ");
 
   private static final Pattern DOCUMENTED = Pattern.compile("`(--[^`]+)`");
   private static final Pattern SETTING = Pattern.compile("\"waggle\\.([a-z.]+)\"");
 
   @Test
-  void the_handbook_has_the_options_that_help_shows() throws IOException {
+  void the_handbook_has_the_options_of_the_script() throws IOException {
     String handbook = Files.readString(Path.of("../../docs/operating.md"));
     String firstColumn =
         handbook
@@ -32,7 +29,7 @@ class NodeOptionsTest {
             .map(line -> line.split("(?<!\\\\)\\|")[1].replace("\\|", "|"))
             .collect(Collectors.joining("\n"));
 
-    assertThat(found(DOCUMENTED, firstColumn)).isEqualTo(found(LINE, table()));
+    assertThat(found(DOCUMENTED, firstColumn)).isEqualTo(table());
   }
 
   @Test
@@ -48,7 +45,7 @@ class NodeOptionsTest {
 
     assertThat(read)
         .containsAll(
-            found(LINE, table()).stream()
+            table().stream()
                 .map(option -> option.substring(2).split("[= ]")[0].replace('-', '.'))
                 .filter(name -> !name.equals("heap")) // the JVM's own
                 .toList());
@@ -58,9 +55,18 @@ class NodeOptionsTest {
     return pattern.matcher(text).results().map(match -> match.group(1)).toList();
   }
 
-  private static String table() throws IOException {
-    Process help = new ProcessBuilder("../../bin/waggle", "help").start();
-    String text = new String(help.getInputStream().readAllBytes(), UTF_8);
-    return text.substring(text.indexOf("Options of node"));
+  @Test
+  void the_help_has_the_options_of_the_script() throws IOException {
+    assertThat(Waggle.model("node").options())
+        .map(one -> one.longestName() + (one.arity().max() == 0 ? "" : " " + one.paramLabel()))
+        .isEqualTo(table().stream().map(row -> row.replace('=', ' ')).toList());
+  }
+
+  private static List<String> table() throws IOException {
+    String script = Files.readString(Path.of("../../bin/waggle"));
+    String rows = found(Pattern.compile("node_options=\"([^\"]+)"), script).get(0);
+    return Stream.of(rows.split("\\s+"))
+        .map(row -> "--" + row.replace(",=", "=").replace(',', ' ').strip())
+        .toList();
   }
 }

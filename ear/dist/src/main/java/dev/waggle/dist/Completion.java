@@ -1,79 +1,113 @@
 package dev.waggle.dist;
 
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import dev.waggle.cli.Help;
+import dev.waggle.cli.Waggle;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
-/** The completion for bash: tables from {@code waggle help}, and the function that reads them. */
+/**
+ * The completion for bash and zsh. picocli's own script lacks {@code --name=value}, and cannot be
+ * autoloaded by zsh.
+ */
 final class Completion {
-  private static final String SCRIPT =
+  /** Takes the words before the cursor, and sets {@code offer} to words, FILE or DIR. */
+  private static final String SHARED =
       """
-      # bash completion for waggle(1), generated from its help.
+      # Completion for waggle(1), generated from its commands.
+      _waggle_table() {
+        case $1 in
+      %s    *) return 1 ;;
+        esac
+      }
+      _waggle_offer() {
+        local topic=waggle word
+        for word in "$@"; do
+          if _waggle_table "$topic $word"; then topic="$topic $word"; fi
+        done
+        _waggle_table "$topic:$last" || { [[ $current == -* ]] && _waggle_table "$topic:-"; } || _waggle_table "$topic"
+      }
+      """;
+
+  private static final String BASH =
+      """
       _waggle() {
-        local -A next=(
-      %s  ) form=(
-      %s  )
-        local command=waggle word current=${COMP_WORDS[COMP_CWORD]} last=${COMP_WORDS[COMP_CWORD - 1]}
+        local offer word kind current=${COMP_WORDS[COMP_CWORD]} last=${COMP_WORDS[COMP_CWORD - 1]}
         # Bash splits --name=value into three words.
         if [[ $current == = ]]; then current=""; elif [[ $last == = ]]; then last=${COMP_WORDS[COMP_CWORD - 2]}; fi
-        for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
-          if [[ -n ${next[$command $word]+known} ]]; then command+=" $word"; fi
-        done
-        local wanted=${form[${last:-none}]:-} kind=(-W "${next[$command]}")
-        if [[ -z $wanted && $current != -* ]]; then wanted=${form[$command]:-}; fi
-        case $wanted in
-          "") ;;
-          DIR) kind=(-d) ;;
-          *FILE) kind=(-f) ;;
-          *"|"*) kind=(-W "${wanted//|/ }") ;;
-          *) kind=(-W "") ;;
-        esac
+        _waggle_offer "${COMP_WORDS[@]:1:COMP_CWORD-1}"
+        case $offer in DIR) kind=(-d) ;; FILE) kind=(-f) ;; *) kind=(-W "$offer") ;; esac
         if [[ ${kind[0]} != -W ]]; then compopt -o filenames 2>/dev/null; fi
-        mapfile -t COMPREPLY < <(compgen "${kind[@]}" -- "$current")
+        COMPREPLY=()
+        while IFS= read -r word; do COMPREPLY+=("$word"); done < <(compgen "${kind[@]}" -- "$current")
         if [[ ${COMPREPLY[0]:-} == *= ]]; then compopt -o nospace 2>/dev/null; fi
       }
       complete -F _waggle waggle
       """;
 
-  /** Such as {@code [cleanup=on|off]}. */
-  private static final Pattern SETTING = Pattern.compile("\\[([a-z][a-z0-9-]*)=([^]]+)]");
+  private static final String ZSH =
+      """
+      local offer current=$PREFIX last=$words[CURRENT-1]
+      if compset -P 1 '*='; then last=${current%%=*}; fi
+      _waggle_offer "${(@)words[2,CURRENT-1]}"
+      case $offer in DIR) _files -/ ;; FILE) _files ;; *=) compadd -S '' -- $=offer ;; *) compadd -- $=offer ;; esac
+      """;
 
-  private Completion() {}
+  /** What may follow a command, and what may follow {@code command:option}. */
+  private final Map<String, String> offers = new TreeMap<>(Map.of("waggle", "help"));
 
-  static String of(Help help) {
-    Map<String, Set<String>> next = new LinkedHashMap<>();
-    Map<String, Set<String>> forms = new LinkedHashMap<>();
-    for (Help.Row row : help.commands()) {
-      String command = "waggle";
-      for (String word : row.words()) {
-        at(next, command).add(word);
-        command += " " + word;
+  private Completion() {
+    for (String topic : Help.topics().stream().skip(1).toList()) {
+      for (String typed : List.of("waggle " + topic, "waggle help " + topic)) {
+        int space = typed.lastIndexOf(' ');
+        offer(typed.substring(0, space), typed.substring(space + 1));
+        offer(typed, "");
       }
-      at(next, command).addAll(help.optionsOf(row));
-      if (row.term().startsWith(command + " FILE")) {
-        at(forms, command).add("FILE");
-      }
-      Matcher setting = SETTING.matcher(row.term());
-      while (setting.find()) {
-        at(next, command).add(setting.group(1) + "=");
-        at(forms, setting.group(1)).add(setting.group(2));
-      }
-      help.optionsOf(row).forEach(option -> at(forms, option).add(help.formOf(option)));
     }
-    return SCRIPT.formatted(table(next), table(forms));
+    for (String name : Waggle.below("")) {
+      Waggle.model(name).args().forEach(argument -> add("waggle " + name, argument));
+    }
   }
 
-  private static Set<String> at(Map<String, Set<String>> table, String key) {
-    return table.computeIfAbsent(key, any -> new LinkedHashSet<>());
+  static String bash() {
+    return new Completion().shared() + BASH;
   }
 
-  private static String table(Map<String, Set<String>> table) {
-    return table.entrySet().stream()
-        .map(row -> "    ['%s']='%s'\n".formatted(row.getKey(), String.join(" ", row.getValue())))
-        .collect(Collectors.joining());
+  static String zsh() {
+    return "#compdef waggle\n" + new Completion().shared() + ZSH;
+  }
+
+  private void add(String command, ArgSpec argument) {
+    String label = argument.paramLabel().replace("ID|", "");
+    String values = label.matches("FILE|DIR|[a-z0-9|]+") ? label.replace('|', ' ') : "";
+    if (argument instanceof OptionSpec option) {
+      for (String name : option.names()) {
+        offer(command + ":-", option.hidden() ? "" : name);
+        if (option.arity().max() > 0) {
+          offer(command + ":" + name, values);
+        }
+      }
+    } else if (argument.completionCandidates() == null) {
+      offer(command, values);
+    } else {
+      for (String example : argument.completionCandidates()) {
+        String setting = example.split("=", 2)[0];
+        offer(command, setting + "=");
+        offer(command + ":" + setting, example.endsWith("=on") ? "on off" : "");
+      }
+    }
+  }
+
+  private void offer(String after, String words) {
+    offers.merge(after, words, (some, more) -> (some + " " + more).strip());
+  }
+
+  private String shared() {
+    StringBuilder rows = new StringBuilder();
+    offers.forEach(
+        (after, words) -> rows.append("    '%s') offer='%s' ;;\n".formatted(after, words)));
+    return SHARED.formatted(rows);
   }
 }

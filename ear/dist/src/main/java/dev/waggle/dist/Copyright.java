@@ -22,8 +22,7 @@ final class Copyright {
       holds which library.
 
       Waggle changes no library. Their sources are on Maven Central under the names below; Payara's
-      own, and those with "payara" in their version, are at https://github.com/payara. The files in
-      lib/server that are no jar are Payara Micro's, with Waggle's settings in domain.xml.
+      own, and those with "payara" in their version, are at https://github.com/payara. Any files in lib/server that are no jar are Payara Micro's, with Waggle's settings in domain.xml.
       """;
 
   private Copyright() {}

@@ -1,6 +1,9 @@
 package dev.waggle.dist;
 
+import dev.waggle.cli.Help;
+import dev.waggle.cli.Waggle;
 import java.time.LocalDate;
+import java.util.stream.Collectors;
 
 /** The manual page: all of {@code waggle help} as roff, and what only an installation has. */
 final class ManualPage {
@@ -41,30 +44,23 @@ final class ManualPage {
 
   private ManualPage() {}
 
-  static String of(Help help, String version, LocalDate date) {
+  static String of(String version, LocalDate date) {
     StringBuilder page = new StringBuilder();
     page.append(".TH WAGGLE 1 %s \"Waggle %s\"\n.nh\n.ad l\n".formatted(date, version));
-    page.append(".SH NAME\nwaggle \\- ").append(line(help.paragraphs().get(0).prose()));
-    page.append(".SH SYNOPSIS\n.B waggle\n.I command\n.RI [ options ]\n.SH COMMANDS\n");
-    for (Help.Paragraph paragraph : help.paragraphs().subList(1, help.paragraphs().size())) {
-      if (paragraph.rows().isEmpty()) {
-        page.append(heading(paragraph.prose())).append(line(paragraph.prose()));
-      }
-      for (Help.Row row : paragraph.rows()) {
-        page.append(".TP\n.B ").append(line(row.term())).append(line(row.text()));
-      }
+    String[] overview = Help.of("").split("\n\n", 2);
+    page.append(".SH NAME\nwaggle \\- ").append(line(overview[0]));
+    page.append(".SH DESCRIPTION\n").append(verbatim(overview[1])).append(".SH COMMANDS\n");
+    for (String name : Waggle.below("")) {
+      page.append(".SS waggle ").append(line(name)).append(verbatim(Help.of(name)));
     }
     return page.append(END).toString();
   }
 
-  private static String heading(String prose) {
-    if (prose.startsWith("Options")) {
-      return ".SH OPTIONS\n";
-    }
-    if (prose.startsWith("Other environment")) {
-      return ".SH ENVIRONMENT\n";
-    }
-    return prose.startsWith("Exit status") ? ".SH EXIT STATUS\n" : ".PP\n";
+  /** Not indented, because the help fills 80 columns. */
+  private static String verbatim(String help) {
+    return ".in 0\n.nf\n"
+        + help.lines().map(ManualPage::line).collect(Collectors.joining())
+        + ".fi\n";
   }
 
   private static String line(String text) {

@@ -24,8 +24,8 @@ import java.util.zip.ZipOutputStream;
 
 /**
  * The step of the build between copying and packing. It adds the derived files to {@code
- * STAGE/tree}, which is an installation, and writes the package's control files to {@code
- * STAGE/control}.
+ * STAGE/tree}, which is an installation, and to {@code STAGE/client}. It writes the package's
+ * control files to {@code STAGE/control}.
  *
  * <p>Arguments: the checkout, STAGE, the version, the build's fixed time, the package's maintainer,
  * the version of lit-html, the package's homepage or an empty word, its architecture. Any but
@@ -61,6 +61,11 @@ public final class Stage {
     stage.writeChecksums();
     stage.writeControl(directory.resolve("control"), arguments[4], arguments[6], architecture);
     stage.writeChangelog(directory.resolve("changelog.gz"), arguments[4]);
+    String release = arguments[2].replaceFirst("\\+.*", "");
+    Stage client =
+        new Stage(stage.checkout, directory.resolve("client"), release, time, Optional.empty());
+    client.describeCommands();
+    client.describeLibraries(List.of());
   }
 
   /** The server writes this jar while it is unpacked, with the time of day. */
@@ -78,10 +83,10 @@ public final class Stage {
     Files.write(tree.resolve(jar), bytes.toByteArray());
   }
 
-  private void describeCommands() throws IOException, InterruptedException {
-    Help help = Help.parse(output(tree, List.of("bash", "bin/waggle", "help")));
-    write("share/man/man1/waggle.1.gz", ManualPage.of(help, version, time.toLocalDate()));
-    write("share/bash-completion/completions/waggle", Completion.of(help));
+  private void describeCommands() throws IOException {
+    write("share/man/man1/waggle.1.gz", ManualPage.of(version, time.toLocalDate()));
+    write("share/bash-completion/completions/waggle", Completion.bash());
+    write("share/zsh/vendor-completions/_waggle", Completion.zsh());
   }
 
   private void describeLibraries(List<Library> others) throws IOException {

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code make dist} wrote, as far as it can be tried without installing it. */
 class ArchiveIT {
@@ -17,16 +19,26 @@ class ArchiveIT {
   private static final Path ARCHIVE = Shell.built(NAME + ".tar.gz");
   private static final Path PACKAGE = Shell.built("waggle_%s_" + Shell.ARCH + ".deb");
 
+  private static final String CLIENT_NAME = "waggle-client-" + Shell.version().split("\\+")[0];
+  private static final Path CLIENT = Shell.built(CLIENT_NAME + ".tar.gz");
+
   @TempDir static Path directory;
   private static Path tree;
+  private static Path client;
 
   @BeforeAll
   static void unpack() {
     assumeTrue(
-        HERE.attempt("[ $EUID = 0 ] && type docker groff systemd-analyze").status() == 0,
-        "needs root, docker, groff and systemd-analyze");
+        HERE.attempt("[ $EUID = 0 ] && type docker busybox zsh groff systemd-analyze").status()
+            == 0,
+        "needs root, docker, busybox, zsh, groff and systemd-analyze");
     HERE.run("cd %s; chmod 755 .; tar -xf '%s'; install -d -o nobody home", directory, ARCHIVE);
     tree = directory.resolve(NAME);
+    client = directory.resolve("my tools").resolve(CLIENT_NAME);
+    HERE.run("cd %s; mkdir 'my tools' links; tar -C 'my tools' -xf '%s'", directory, CLIENT);
+    HERE.run(
+        "cd %s; ln -s '../my tools'/%s/bin/waggle links; ln -s links/waggle",
+        directory, CLIENT_NAME);
   }
 
   @Test
@@ -55,6 +67,7 @@ class ArchiveIT {
       user.run("docker service create -d --no-resolve-image --name hello any sleep 600");
       user.until("docker service ls", "1/1");
       theTimersCommandKeepsSeveralBackups(user, data);
+      theClientWorksWithACertificate(node.pid(), data);
       user.run("docker swarm leave --force");
     } finally {
       node.descendants().forEach(ProcessHandle::destroy);
@@ -62,6 +75,67 @@ class ArchiveIT {
       node.waitFor();
     }
     assertThat(node.exitValue()).isEqualTo(143);
+  }
+
+  private static void theClientWorksWithACertificate(long node, Path data) {
+    String typed =
+        """
+        cd %s; ./waggle client add ci --data-dir %s >/dev/null
+        export DOCKER_HOST=tcp://127.0.0.1:2377 DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH=$PWD/ci
+        mount -t tmpfs none /var/lib # hides a node of this machine
+        ./waggle explain hello; ./waggle settings grace=77s
+        """;
+    Shell laptop = HERE.then("nsenter", "--net", "-t", "" + node, "unshare", "--mount");
+    assertThat(laptop.run(typed, directory, data))
+        .contains("hello: ")
+        .containsPattern("grace +77s");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"/bin/sh", "busybox sh"})
+  void the_client_needs_only_java_and_posix_tools(String shell) {
+    String typed =
+        """
+        cd %s; mkdir -p posix
+        for tool in busybox cat dirname env grep readlink; do ln -sf $(type -p busybox) posix/$tool; done
+        export JAVA_HOME='%s' PATH=$PWD/posix root=nginx
+        waggle() { %s waggle "$@"; }
+        waggle version; waggle top --help
+        echo 'services: {web: {image: $root}}' | waggle stack config -c - shop
+        waggle node || echo status $?
+        """;
+    assertThat(HERE.run(typed, directory, System.getProperty("java.home"), shell))
+        .startsWith("waggle 0.")
+        .contains("--watch", "nginx", "needs the server")
+        .endsWith("status 1");
+  }
+
+  @Test
+  void the_client_is_small_and_lists_only_its_own_libraries() {
+    assertThat(CLIENT.toFile().length()).isBetween(1L, 15_000_000L);
+    assertThat(client.resolve("share/doc/waggle/sbom.cdx.json"))
+        .content()
+        .contains("pkg:maven/info.picocli/picocli@4")
+        .doesNotContain("payara");
+    assertThat(client.resolve("share/doc/waggle/copyright")).content().contains("picocli");
+  }
+
+  @Test
+  void zsh_completes_at_a_terminal() {
+    String typed =
+        """
+        cd '%s'; timeout 60 zsh -f <<'END'
+        zmodload zsh/zpty; zpty shell zsh -f
+        zpty -w shell 'fpath+=($PWD/share/zsh/vendor-completions); autoload compinit; compinit -uD'
+        zpty -w shell 'waggle() { echo "got $*." }'
+        zpty -w shell $'waggle sta\\tdep\\t--dialect=d\\t--pru\\t-c lib/ver\\t; waggle set\\treb\\tof\\t; echo $((6*7))end'
+        zpty -r shell seen '*42end*'; echo $seen
+        END
+        """;
+    assertThat(HERE.run(typed, client))
+        .contains(
+            "got stack deploy --dialect=docker --prune -c lib/version.",
+            "got settings rebalance=off.");
   }
 
   /** The unit's own line, with settings as {@code /etc/default/waggle} would give them. */

@@ -2,53 +2,33 @@ package dev.waggle.dist;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.Waggle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.List;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine.Model.CommandSpec;
 
-/** The manual page and the completion, as they follow from the real {@code waggle help}. */
+/** The manual page and the completion, as they follow from the commands. */
 class HelpTest {
-  private static final Path SCRIPT = Shell.ROOT.resolve("bin/waggle");
-  private static final String TEXT = Shell.HERE.run("'%s' help", SCRIPT);
-  private static final Help HELP = Help.parse(TEXT);
 
   @TempDir Path directory;
 
   @Test
-  void help_has_the_commands_that_the_script_takes() throws IOException {
-    String script = Files.readString(SCRIPT);
-    List<String> taken =
-        Pattern.compile("(?m)^  ([a-z][a-z| -]*)\\)")
-            .matcher(script.substring(script.lastIndexOf("case ${1:-help} in")))
-            .results()
-            .flatMap(found -> Pattern.compile(" \\| ").splitAsStream(found.group(1)))
-            .filter(word -> !word.startsWith("-"))
-            .toList();
-
-    assertThat(HELP.commands()).extracting(row -> row.words().get(0)).hasSameElementsAs(taken);
-    assertThat(HELP.commands()).allSatisfy(row -> assertThat(row.text()).matches("[a-z].*"));
+  void the_manual_page_has_every_option_and_example() {
+    String page = ManualPage.of("1", LocalDate.EPOCH).replace("\\-", "-");
+    for (String name : Waggle.below("")) {
+      CommandSpec command = Waggle.model(name);
+      assertThat(page).contains(".SS waggle " + name).contains("Examples:\n  waggle " + name);
+      command.options().forEach(option -> assertThat(page).contains(option.names()));
+    }
   }
 
-  @Test
-  void the_manual_page_has_every_word_of_help() {
-    String page = ManualPage.of(HELP, "1", LocalDate.EPOCH);
-    String plain =
-        page.replaceAll("(?m)^\\.(SH.*|TP|PP|B) ?", "")
-            .replace("\\-", "-")
-            .replace("\\(ti", "~")
-            .replace("\\(aq", "'")
-            .replace("\\(dq", "\"");
-
-    assertThat(plain.split("\\s+")).containsSubsequence(TEXT.split("\\s+"));
-    assertThat(page).contains(".SH OPTIONS", ".SH ENVIRONMENT", ".SH EXIT STATUS");
-  }
+  private static final String BASH = Completion.bash();
 
   @ParameterizedTest
   @CsvSource({
@@ -78,10 +58,13 @@ class HelpTest {
     "volume ls --, --data-dir --format",
     "stack plan --rules '', 1 2",
     "top --sort m, memory",
+    "help stack d, deploy",
+    "restore some, somefile something",
+    "stack plan --format '', text json",
     "up --nodes '', ''",
   })
   void bash_completes(String typed, String offered) throws IOException {
-    Files.writeString(directory.resolve("completion"), Completion.of(HELP));
+    Files.writeString(directory.resolve("completion"), BASH);
     Files.createDirectory(directory.resolve("something"));
     Files.createFile(directory.resolve("somefile"));
 

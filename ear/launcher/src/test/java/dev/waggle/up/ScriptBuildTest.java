@@ -25,7 +25,7 @@ class ScriptBuildTest {
       mkdir -p ear/target/node/server ear/target/node/lib
       cd ear/target/node
       if grep -q '"17' "$JAVA_HOME/release"; then echo 6.1.1; else echo 7.1.1; fi >server/domain.ready
-      touch manager.war agent.war lib/up.jar lib/http.jar logging.properties
+      touch manager.war agent.war lib/up.jar lib/cli.jar lib/http.jar logging.properties
       """;
 
   @TempDir Path project;

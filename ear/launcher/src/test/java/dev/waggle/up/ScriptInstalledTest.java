@@ -79,14 +79,14 @@ class ScriptInstalledTest {
     String said =
         typed(
             """
-    mkdir waggle/lib/lib; touch waggle/lib/lib/up.jar
+    mkdir waggle/lib/lib; touch waggle/lib/lib/{up,cli}.jar
     echo 'echo "$root $data $java $LC_ALL"' >>jdk/bin/java
     LC_ALL=C root=r data=d java=j waggle/bin/waggle stack config -c -
     """);
 
     assertThat(said)
-        .endsWith(" LC_ALL=C -- config -c -\nr d j C.UTF-8\n")
-        .doesNotContain("attended", "coloured");
+        .endsWith(" LC_ALL=C -- stack config -c -\nr d j C.UTF-8\n")
+        .doesNotContain("stdin=", "stdout=");
   }
 
   private static String archiveOf(String start) {

@@ -56,7 +56,7 @@ class ScriptTest {
   @CsvSource({
     "--engine tcp://a:1, is not unix:///PATH",
     "--data-dir, needs a value",
-    "all, unexpected"
+    "all, unknown option"
   })
   void a_bad_request_to_clean_is_one_line_and_status_2(String option, String line)
       throws Exception {
@@ -67,7 +67,7 @@ class ScriptTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"--peer, needs HOST", "--peer a:70000, is not a port", "all, unknown option"})
+  @CsvSource({"--peer a --listen 1, is not ADDR:PORT", "all, unknown option"})
   void a_bad_request_to_the_doctor_is_one_line_and_status_2(String option, String line)
       throws Exception {
     Ended ended = waggle(List.of(("doctor " + option).split(" ")));
@@ -78,101 +78,49 @@ class ScriptTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--apply, import needs --from",
-    "--from tcp://a:1, is not unix:///PATH",
-    "--from a web, only import --start takes names",
-    "--from a --save b --apply, takes only --from",
-    "--start --stopped, takes only --apply and names",
-    "--from a --apply=no, unknown option",
+    "help, COMMAND",
+    "backup a --help, backup",
+    "help stack rollback, stack rollback",
+    "-h top, top",
+    "client add anna -h, client add",
+    "node --help, node",
+    "prepare --help, prepare"
   })
-  void a_bad_request_to_import_is_one_line_and_status_2(String option, String line)
+  void help_is_about_one_command_and_needs_neither_java_nor_a_build(String typed, String command)
       throws Exception {
-    Ended ended = waggle(List.of(("import " + option).split(" ")));
-
-    assertThat(ended.lines()).singleElement().asString().contains(line);
-    assertThat(ended.status()).isEqualTo(2);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "end, needs an ID",
-    "end anna, needs an ID",
-    "end all --keep-made, all keeps nothing",
-    "ls --keep-made, unknown option",
-  })
-  void a_bad_request_to_end_sessions_is_one_line_and_status_2(String words, String line)
-      throws Exception {
-    Ended ended = waggle(List.of(("console " + words + " --data-dir " + directory).split(" ")));
-
-    assertThat(ended.lines()).singleElement().asString().contains(line);
-    assertThat(ended.status()).isEqualTo(2);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "explain, either one service or --rebalance",
-    "explain web --rebalance, either one service or --rebalance",
-    "settings --rebalance=on, like rebalance=on",
-  })
-  void a_bad_request_to_explain_or_set_is_one_line_and_status_2(String words, String line)
-      throws Exception {
-    Ended ended = waggle(List.of((words + " --data-dir=" + directory).split(" ")));
-
-    assertThat(ended.lines()).singleElement().asString().contains(line);
-    assertThat(ended.status()).isEqualTo(2);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "--role root, is neither viewer nor operator nor administrator",
-    "--for 1y, is not a duration",
-    "--as a/b, is not a valid name",
-    "--as, needs a value",
-    "anna, unexpected argument",
-  })
-  void a_bad_request_for_a_link_is_one_line_and_status_2(String option, String line)
-      throws Exception {
-    Ended ended = waggle(List.of(("console --data-dir " + directory + " " + option).split(" ")));
-
-    assertThat(ended.lines()).singleElement().asString().contains(line);
-    assertThat(ended.status()).isEqualTo(2);
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "backup --help, backup, use the node in, --listen",
-    "settings --help, settings, use the node in, SERVICE",
-    "help explain, explain, use the node in, grace",
-    "help restore, restore, --check, --unlock-key",
-    "client add -h, client, client revoke, --listen",
-    "node --help, node, --heap SIZE, Run console",
-    "doctor --help, doctor, --listen ADDR:PORT, JAVA_HOME",
-    "prepare --help, prepare, class archive, --data-dir",
-  })
-  void a_commands_help_is_about_that_command(
-      String typed, String command, String said, String unsaid) throws Exception {
-    Ended ended = waggle(List.of(typed.split(" ")));
-
+    Ended ended = waggle(List.of(typed.split(" ")), "JAVA_HOME=/nowhere");
     assertThat(ended.lines())
-        .filteredOn(line -> line.startsWith("  waggle "))
-        .isNotEmpty()
-        .allMatch(line -> line.startsWith("  waggle " + command));
-    assertThat(String.join("\n", ended.lines())).contains(said).doesNotContain(unsaid);
+        .filteredOn(line -> line.startsWith("Usage: "))
+        .singleElement()
+        .asString()
+        .startsWith("Usage: waggle " + command);
     assertThat(ended.status()).isZero();
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "backup dir --keep 0, --keep needs a number",
-    "restore file --keep 2, unknown option",
-    "restore file --check --rehearse, give either",
-    "help frobnicate, unknown command"
-  })
-  void a_bad_count_or_topic_is_one_line_and_status_2(String typed, String line) throws Exception {
-    Ended ended = waggle(List.of(typed.split(" ")));
+  @Test
+  void a_build_of_an_older_version_is_not_replaced_under_its_node() throws Exception {
+    built("up.jar");
+    Ended ended = waggle(List.of("top"));
+    assertThat(ended.lines()).singleElement().asString().contains("older than this script");
+    assertThat(ended.status()).isOne();
+  }
 
-    assertThat(ended.lines()).singleElement().asString().contains(line);
-    assertThat(ended.status()).isEqualTo(2);
+  @Test
+  void the_doctor_gets_the_managers_address_without_the_join_token() throws Exception {
+    built("up.jar", "cli.jar");
+    waggle(
+        List.of("doctor", "--join", "SWMTKN-1-a-b@m:1", "--peer", "p"),
+        "JAVA_HOME=" + recordingJava());
+    assertThat(directory.resolve("seen"))
+        .content()
+        .contains(" join=m:1 ", "-- doctor --peer=p")
+        .doesNotContain("SWMTKN");
+  }
+
+  private void built(String... jars) throws IOException {
+    for (String jar : jars) {
+      Files.createFile(Files.createDirectories(directory.resolve("home/lib")).resolve(jar));
+    }
   }
 
   @Test
@@ -285,6 +233,7 @@ class ScriptTest {
         echo "$@" >&2
         for a; do case $a in archive=*) : >"${a#*=}" ;; home=*) : >"${a#*=}/commands.jsa" ;; esac; done
         """);
+    built("up.jar", "cli.jar");
     List<String> stack = List.of("stack", "config");
 
     assertThat(waggle(stack, java).lines()).singleElement().asString().doesNotContain(".jsa");

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.waggle.cli.migrate.ImportCommand;
+import dev.waggle.cli.Waggle;
+import dev.waggle.cli.command.Caller;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Terminal;
 import dev.waggle.it.container.UnixHttp.Answer;
 import dev.waggle.testing.FakeNode;
 import java.io.ByteArrayOutputStream;
@@ -84,11 +87,11 @@ class ImportIT {
     Ended first = script(data, "--from", file, "--stopped", "--apply");
     assertThat(first.status()).as(first.said()).isZero();
     assertThat(get("/networks/double").at("/IPAM/Config")).hasSize(2);
-    assertThat(run(node.socket(), "from=" + file, "stopped=true").status()).isZero();
+    assertThat(run(node.socket(), "--from=" + file, "--stopped").status()).isZero();
     assertThat(services()).hasSize(10);
     assertThat(get("/tasks")).isEmpty();
 
-    assertThat(run(node.socket(), "start=true").said())
+    assertThat(run(node.socket(), "--start").said())
         .contains("until host1 has joined, is active", "Still stopped: 4 services");
     // What the plan's line does for an operator who has copied the data.
     JsonNode db = get("/services/shop_db");
@@ -97,7 +100,7 @@ class ImportIT {
         db.get("Spec").toString().replace("dev.waggle.import.volumes", "dev.waggle.import.unused"));
     assertThat(script(data, "--start", "--apply", "migrate", "sweep", "once", "shop").status())
         .isZero();
-    assertThat(run(node.socket(), "from=" + file).said())
+    assertThat(run(node.socket(), "--from=" + file).said())
         .contains("Applied 0 changes", "waits for the new id of host2")
         .containsOnlyOnce(" service ")
         .doesNotContain("stopped");
@@ -111,9 +114,9 @@ class ImportIT {
   void a_pin_by_id_waits_for_its_machine_and_then_gets_the_new_id() throws Exception {
     Path file = directory.resolve("swarm.json");
     try (FakeNode docker = docker(28)) {
-      run(node.socket(), "from=unix://" + docker.socket(), "save=" + file);
+      run(node.socket(), "--from=unix://" + docker.socket(), "--save=" + file);
     }
-    run(node.socket(), "from=" + file, "stopped=true");
+    run(node.socket(), "--from=" + file, "--stopped");
     String constraint = "/Spec/TaskTemplate/Placement/Constraints/0";
     String id = get("/nodes/host1").get("ID").asText();
     assertThat(get("/services/pinned").at(constraint).asText())
@@ -124,10 +127,10 @@ class ImportIT {
     Files.writeString(
         file, Files.readString(file).replace("host1", "host3").replace("host2", "host1"));
 
-    assertThat(run(node.socket(), "from=" + file, "stopped=true").said())
+    assertThat(run(node.socket(), "--from=" + file, "--stopped").said())
         .contains("pin by the new id", id + " (host1 at 127.0.0.1)");
     assertThat(get("/services/pinned").at(constraint).asText()).isEqualTo("node.id==" + id);
-    assertThat(run(node.socket(), "from=" + file, "stopped=true").said())
+    assertThat(run(node.socket(), "--from=" + file, "--stopped").said())
         .contains("Applied 0 changes");
   }
 
@@ -136,8 +139,8 @@ class ImportIT {
   void an_import_that_is_interrupted_after_each_write_ends_like_any_other() throws Exception {
     int runs = 0;
     try (FakeNode docker = docker(20);
-        FakeNode lossy = new FakeNode(directory.resolve("lossy"), ImportIT::forwardAndLose)) {
-      String from = "from=unix://" + docker.socket();
+        FakeNode lossy = new FakeNode(directory.resolve("waggle.sock"), ImportIT::forwardAndLose)) {
+      String from = "--from=unix://" + docker.socket();
       while (run(lossy.socket(), from).said().contains("interrupted")) {
         assertThat(++runs).isLessThan(40);
       }
@@ -149,7 +152,7 @@ class ImportIT {
   @Test
   void two_imports_at_once_create_everything_once() throws Exception {
     try (FakeNode docker = docker(28)) {
-      String from = "from=unix://" + docker.socket();
+      String from = "--from=unix://" + docker.socket();
       CompletableFuture<Ended> other =
           CompletableFuture.supplyAsync(() -> run(node.socket(), from));
       assertThat(List.of(run(node.socket(), from), other.get()))
@@ -203,11 +206,17 @@ class ImportIT {
 
   /** With {@code --apply}, in this JVM. */
   private static Ended run(Path socket, String... more) {
-    List<String> arguments = new ArrayList<>(List.of("socket=" + socket, "apply=true"));
+    List<String> arguments = new ArrayList<>(List.of("import", "--data-dir=" + socket.getParent()));
     arguments.addAll(List.of(more));
+    if (arguments.stream().noneMatch(word -> word.startsWith("--save"))) {
+      arguments.add("--apply");
+    }
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(bytes, true, UTF_8);
-    return new Ended(ImportCommand.run(arguments, out, out), bytes.toString(UTF_8));
+    Caller caller = new Caller(socket.getParent(), Map.of(), socket.getParent(), "docker");
+    Terminal terminal = new Terminal(System.in, out, out, false, false);
+    Invocation call = new Invocation(Map.of(), arguments, caller, terminal);
+    return new Ended(Waggle.run(call, command -> command), bytes.toString(UTF_8));
   }
 
   private static Ended script(String... arguments) throws IOException, InterruptedException {

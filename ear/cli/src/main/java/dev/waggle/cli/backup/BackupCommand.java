@@ -1,225 +1,43 @@
 package dev.waggle.cli.backup;
 
-import dev.waggle.cli.PrivateFile;
-import dev.waggle.json.EngineJson;
-import dev.waggle.model.api.BackupPart;
-import dev.waggle.model.api.BackupRequest;
-import dev.waggle.model.api.RejoinRequest;
-import dev.waggle.model.api.RestoreReport;
-import dev.waggle.model.api.RestoreRequest;
-import dev.waggle.model.spec.Payload;
-import dev.waggle.node.WholeFile;
-import dev.waggle.node.backup.BackupFile;
-import dev.waggle.node.backup.BackupHeader;
-import dev.waggle.node.backup.BadBackup;
-import dev.waggle.protocol.Paths;
-import dev.waggle.up.Arguments;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.command.SwarmCommand;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** {@code waggle backup}, {@code restore} and {@code rejoin}. The script has checked the usage. */
-public final class BackupCommand {
-  /** As base64 it stays far below the limit of a request. */
-  private static final int PART_BYTES = 1 << 20;
+@Command(name = "backup")
+public final class BackupCommand extends SwarmCommand {
+  @Parameters(index = "0", paramLabel = "FILE")
+  String file = "";
 
-  private final NodeSocket node;
-  private final Passphrase passphrase;
-  private final PrintStream out;
+  @Option(names = "--passphrase-file", paramLabel = "FILE")
+  Optional<String> passphraseFile = Optional.empty();
 
-  BackupCommand(NodeSocket node, Passphrase passphrase, PrintStream out) {
-    this.node = node;
-    this.passphrase = passphrase;
-    this.out = out;
-  }
+  @Option(names = "--unlock-key")
+  boolean unlockKey;
 
-  /** Ends with status 1 and one line if it fails. */
-  public static void main(String[] arguments) {
-    Map<String, String> given = Arguments.settings(arguments);
-    Function<String, Optional<String>> option = name -> Optional.ofNullable(given.get(name));
-    BackupCommand command =
-        new BackupCommand(
-            new NodeSocket(Path.of(given.getOrDefault("socket", ""))),
-            new Passphrase(option.apply("passphrase-file")),
-            System.out);
-    String target = given.getOrDefault("target", "");
-    try {
-      switch (given.getOrDefault("verb", "")) {
-        case "backup" -> {
-          boolean byUnlockKey = given.containsKey("unlock-key");
-          Optional<Integer> keep = option.apply("keep").map(Integer::valueOf);
-          if (keep.isPresent()) {
-            command.backup(
-                new Series(Path.of(target), command.node.shortSwarmId(), keep.get()),
-                Instant.now(),
-                byUnlockKey);
-          } else {
-            command.backup(Path.of(target), byUnlockKey);
-          }
-        }
-        case "rejoin" -> command.rejoin(target, given.containsKey("back"));
-        default -> {
-          if (given.containsKey("check")) {
-            command.check(Path.of(target));
-          } else {
-            command.restore(Path.of(target), option);
-          }
-        }
-      }
-    } catch (Failure | BadBackup e) {
-      System.err.println("waggle: " + e.getMessage());
-      System.exit(1);
+  @Option(names = "--keep", paramLabel = "N")
+  @Matches(regex = "[1-9]\\d{0,3}", expected = "a number from 1 to 9999")
+  Optional<String> keep = Optional.empty();
+
+  @Override
+  public int run(Invocation call) {
+    Failure.require(
+        !unlockKey || passphraseFile.isEmpty(), "give either --passphrase-file or --unlock-key");
+    NodeSocket node = new NodeSocket(target.localSocket(call));
+    Backups backups = new Backups(node, new Passphrase(passphraseFile), call.terminal().out());
+    if (keep.isPresent()) {
+      Series series = new Series(Path.of(file), node.shortSwarmId(), Integer.parseInt(keep.get()));
+      backups.backup(series, Instant.now(), unlockKey);
+    } else {
+      backups.backup(Path.of(file), unlockKey);
     }
-  }
-
-  /** Nothing is deleted until the new backup is complete and on the disk. */
-  void backup(Series series, Instant now, boolean byUnlockKey) throws Failure {
-    Path file = series.next(now);
-    backup(file, byUnlockKey);
-    for (Path old : series.surplus(file, BackupCommand::isIntact)) {
-      try {
-        Files.deleteIfExists(old);
-      } catch (IOException e) {
-        throw Failure.of("the backup is written, but cannot delete " + old, e);
-      }
-      out.println("Deleted " + old + ".");
-    }
-  }
-
-  private static boolean isIntact(Path file) {
-    try {
-      BackupFile.of(mapped(file));
-      return true;
-    } catch (Failure | BadBackup e) {
-      return false;
-    }
-  }
-
-  /** An earlier backup of that name is replaced only by a complete one that is on the disk. */
-  void backup(Path file, boolean byUnlockKey) throws Failure {
-    requireReplaceable(file);
-    BackupRequest request =
-        new BackupRequest(byUnlockKey ? Optional.empty() : Optional.of(passphrase.choose()), true);
-    Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
-    try {
-      Path part = PrivateFile.partOf(file);
-      part.toFile().deleteOnExit();
-      try {
-        BackupHeader header = download(request, part);
-        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-        WholeFile.syncDirectory(directory);
-        out.printf("Backup of %s is in %s (%d bytes).%n", header.takenAt(), file, Files.size(file));
-      } finally {
-        Files.deleteIfExists(part);
-      }
-    } catch (IOException e) {
-      throw Failure.of("cannot write " + file, e);
-    }
-    node.confirmBackup()
-        .ifPresent(
-            why ->
-                out.println(
-                    "The swarm's alerts may not count this backup, so take another: " + why));
-    if (byUnlockKey) {
-      out.println("Keep today's unlock key with it, also after a rotation.");
-    }
-  }
-
-  /** A slip in the name must not destroy another file, such as that of the passphrase. */
-  private static void requireReplaceable(Path file) throws Failure {
-    if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      return;
-    }
-    if (Files.isDirectory(file)) {
-      throw new Failure(file + " is a directory: name a file, or add --keep N");
-    }
-    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-        || !BackupHeader.hasMagic(mapped(file))) {
-      throw new Failure(file + " exists and is not a backup: name another file");
-    }
-  }
-
-  private BackupHeader download(BackupRequest request, Path part) throws Failure, IOException {
-    try (FileChannel channel = PrivateFile.create(part)) {
-      node.download(Paths.BACKUP, request, Channels.newOutputStream(channel));
-      channel.force(true);
-    }
-    try {
-      return BackupFile.of(mapped(part)).header();
-    } catch (BadBackup e) {
-      throw node.brokenOff();
-    }
-  }
-
-  void check(Path file) throws Failure, BadBackup {
-    BackupFile backup = BackupFile.of(mapped(file));
-    backup.check(secret(backup));
-    out.printf("%s is an intact backup of %s.%n", file, backup.header().takenAt());
-  }
-
-  void restore(Path file, Function<String, Optional<String>> option) throws Failure, BadBackup {
-    ByteBuffer bytes = mapped(file);
-    BackupFile backup = BackupFile.of(bytes);
-    String secret = secret(backup);
-    while (bytes.hasRemaining()) {
-      int offset = bytes.position();
-      byte[] part = new byte[Math.min(PART_BYTES, bytes.remaining())];
-      bytes.get(part);
-      node.post(
-          Paths.RESTORE_PARTS,
-          new BackupPart(bytes.limit(), offset, Optional.of(Payload.owning(part))));
-    }
-    RestoreRequest request =
-        new RestoreRequest(
-            secret,
-            option.apply("listen-addr"),
-            option.apply("advertise-addr"),
-            option.apply("data-path-addr"),
-            option.apply("force").isPresent(),
-            option.apply("external-ca"));
-    boolean rehearse = option.apply("rehearse").isPresent();
-    byte[] answer = node.post(rehearse ? Paths.REHEARSE : Paths.RESTORE, request);
-    RestoreReport report = EngineJson.api().fromJson(answer, RestoreReport.class);
-    Instant takenAt = backup.header().takenAt();
-    out.print(
-        rehearse ? RestoreText.ofRehearsal(report, takenAt) : RestoreText.of(report, takenAt));
-  }
-
-  private String secret(BackupFile backup) throws Failure {
-    return passphrase.read(backup.header().byUnlockKey() ? "Unlock key" : "Passphrase");
-  }
-
-  void rejoin(String address, boolean back) throws Failure {
-    node.post(Paths.REJOIN, new RejoinRequest(address, back));
-    out.println(
-        back
-            ? "This node goes back to the swarm at "
-                + address
-                + ", and keeps the containers that this swarm still wants."
-            : "This node rejoins the swarm at " + address + " in a minute or more.");
-  }
-
-  /** Outside the heap, which is small here. */
-  private static ByteBuffer mapped(Path file) throws Failure {
-    if (Files.exists(file) && !Files.isRegularFile(file)) {
-      throw new Failure(file + " is not a regular file: name the backup");
-    }
-    try (FileChannel channel = FileChannel.open(file)) {
-      return channel.map(
-          FileChannel.MapMode.READ_ONLY, 0, Math.min(channel.size(), Integer.MAX_VALUE));
-    } catch (IOException e) {
-      throw Failure.of("cannot read " + file, e);
-    }
+    return 0;
   }
 }

@@ -1,6 +1,7 @@
 package dev.waggle.cli.backup;
 
-import dev.waggle.cli.DockerClient;
+import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Failure;
 import dev.waggle.node.LocalHttpExchange;
 import dev.waggle.protocol.Paths;
 import java.io.IOException;
@@ -30,7 +31,7 @@ final class NodeSocket {
   }
 
   /** The swarm's id, as short as Docker prints ids. */
-  String shortSwarmId() throws Failure {
+  String shortSwarmId() {
     return call("/swarm", at -> node.get(at, Swarm.class)).id().substring(0, SHORT_ID);
   }
 
@@ -46,7 +47,7 @@ final class NodeSocket {
     }
   }
 
-  byte[] post(String path, Object body) throws Failure {
+  byte[] post(String path, Object body) {
     return call(path, at -> node.post(at, body));
   }
 
@@ -55,7 +56,7 @@ final class NodeSocket {
    *
    * @throws IOException only if {@code to} does
    */
-  void download(String path, Object body, OutputStream to) throws Failure, IOException {
+  void download(String path, Object body, OutputStream to) throws IOException {
     try (LocalHttpExchange response = call(path, at -> node.stream(at, body))) {
       for (byte[] part = next(response); part.length > 0; part = next(response)) {
         to.write(part);
@@ -63,7 +64,7 @@ final class NodeSocket {
     }
   }
 
-  private byte[] next(LocalHttpExchange response) throws Failure {
+  private byte[] next(LocalHttpExchange response) {
     try {
       if (response.status() != OK) {
         throw refusal(DockerClient.error(response.answer()));
@@ -78,28 +79,21 @@ final class NodeSocket {
     return new Failure("the response on " + socket + " was incomplete or took too long: try again");
   }
 
-  private <T> T call(String path, DockerClient.Call<T> call) throws Failure {
+  private <T> T call(String path, DockerClient.Call<T> call) {
     try {
       return call.at(path);
     } catch (DockerClient.ErrorResponse e) {
       throw refusal(e);
     } catch (IOException e) {
       throw new Failure(
-          "no node answers on "
-              + socket
-              + " ("
-              + e.getMessage()
-              + "): start the node and run this as its user, or set --data-dir");
+          "no node answers on %s (%s): start the node and run this as its user, or set --data-dir"
+              .formatted(socket, e.getMessage()));
     }
   }
 
   private static Failure refusal(DockerClient.ErrorResponse error) {
-    if (error.status() == NOT_FOUND) {
-      return new Failure("this node or its leader runs an older version of Waggle: upgrade it");
-    }
-    return new Failure(
-        error.isExplained()
-            ? error.getMessage()
-            : "the node responded with status " + error.status() + ": see its log");
+    return error.status() == NOT_FOUND
+        ? new Failure("this node or its leader runs an older version of Waggle: upgrade it")
+        : Failure.of(error);
   }
 }

@@ -2,6 +2,7 @@ package dev.waggle.cli.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.cli.command.Failure;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +20,7 @@ record Passphrase(Optional<String> file) {
   private static final char UNDECODED = 0xFFFD;
 
   /** For a new backup: a typing error would make the file useless. */
-  String choose() throws Failure {
+  String choose() {
     String chosen = read("Passphrase");
     if (file.isEmpty() && !chosen.equals(read("Passphrase again"))) {
       throw new Failure("the passphrases differ: try again");
@@ -27,7 +28,7 @@ record Passphrase(Optional<String> file) {
     return chosen;
   }
 
-  String read(String prompt) throws Failure {
+  String read(String prompt) {
     String text = file.isPresent() ? firstLine(file.get()) : typed(prompt);
     if (text.isEmpty()) {
       throw new Failure("the passphrase is empty");
@@ -39,7 +40,7 @@ record Passphrase(Optional<String> file) {
     return text;
   }
 
-  private static String firstLine(String name) throws Failure {
+  private static String firstLine(String name) {
     try (InputStream in = name.equals("-") ? System.in : Files.newInputStream(Path.of(name))) {
       return new String(in.readNBytes(MOST_BYTES), UTF_8).lines().findFirst().orElse("");
     } catch (IOException e) {
@@ -48,7 +49,7 @@ record Passphrase(Optional<String> file) {
   }
 
   @SuppressWarnings("SystemConsoleNull") // it is null without a terminal, except in Java 22 to 24
-  private static String typed(String prompt) throws Failure {
+  private static String typed(String prompt) {
     Console terminal = System.console();
     char[] typed = terminal == null ? null : terminal.readPassword("%s: ", prompt);
     if (typed == null) {

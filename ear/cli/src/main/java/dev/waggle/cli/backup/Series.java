@@ -1,5 +1,6 @@
 package dev.waggle.cli.backup;
 
+import dev.waggle.cli.command.Failure;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ record Series(Path directory, String swarm, int keep) {
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
   /** Creates the directory, but not its parent: that may be on a disk that is not mounted. */
-  Path next(Instant now) throws Failure {
+  Path next(Instant now) {
     try {
       Files.createDirectory(
           directory,
@@ -45,7 +46,7 @@ record Series(Path directory, String swarm, int keep) {
    * The backups that may go, now that this one is written. A damaged file takes no good one's
    * place. Later names stay, so that two runs at once do not delete each other's file.
    */
-  List<Path> surplus(Path written, Predicate<Path> intact) throws Failure {
+  List<Path> surplus(Path written, Predicate<Path> intact) {
     Pattern own = Pattern.compile("swarm-" + Pattern.quote(swarm) + "-\\d{8}T\\d{6}Z\\.bak");
     try (Stream<Path> all = Files.list(directory)) {
       return all.filter(file -> own.matcher(String.valueOf(file.getFileName())).matches())

@@ -1,5 +1,3 @@
 /** The commands {@code waggle backup}, {@code restore} and {@code rejoin}. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.cli.backup;
-
-import org.jspecify.annotations.NullMarked;

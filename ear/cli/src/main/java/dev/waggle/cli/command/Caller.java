@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * Where the command was typed.
  *
- * @param nodeDirectory of the node on this machine, if there is one
+ * @param nodeDirectory the user's default data directory
  * @param docker the program of that name
  */
 public record Caller(
@@ -15,6 +15,10 @@ public record Caller(
   /** As for {@code docker}, an empty variable is not set. */
   public Optional<String> setting(String name) {
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
+  }
+
+  public boolean hasAnsiTerminal() {
+    return !setting("TERM").orElse("dumb").equals("dumb");
   }
 
   @Override

@@ -2,19 +2,17 @@ package dev.waggle.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.cli.DockerClient;
 import dev.waggle.json.EngineJson;
-import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.HttpAnswer;
 import dev.waggle.node.LocalHttp;
 import dev.waggle.node.LocalHttpExchange;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
-/** The way to the swarm that {@code docker} would reach. */
+/** A connection to a node. {@link Target} chooses it. */
 public interface Connection extends AutoCloseable {
   String CHOOSE =
       "set DOCKER_HOST or a context to a Waggle manager, like unix:///var/lib/waggle/waggle.sock";
@@ -28,7 +26,7 @@ public interface Connection extends AutoCloseable {
   default void close() {}
 
   /** One attempt, for what only adds to a message. */
-  default Optional<byte[]> glance(String path, Duration limit) {
+  default Optional<byte[]> tryGet(String path, Duration limit) {
     try {
       return Optional.of(send("GET", path, "", limit))
           .filter(HttpAnswer::isSuccess)
@@ -43,25 +41,47 @@ public interface Connection extends AutoCloseable {
     record Platform(String name) {}
     record Product(Platform platform) {}
     return (error.isUnknownRoute() || !error.isExplained())
-        && glance("/version", limit)
+        && tryGet("/version", limit)
             .map(json -> EngineJson.api().fromJson(json, Product.class).platform().name())
             .filter(product -> !product.equals("Waggle"))
             .isPresent();
   }
 
-  /** The answer to a GET of one of Waggle's own routes. */
-  default String fromLeader(String path) throws Failure {
+  default String get(String path) {
+    return request("GET", path, "", "");
+  }
+
+  default <T> T get(String path, Class<T> type) {
+    return EngineJson.api().fromJson(get(path), type);
+  }
+
+  default <T> List<T> list(String path, Class<T> element) {
+    return EngineJson.api().listFromJson(get(path).getBytes(UTF_8), element);
+  }
+
+  /** If the outcome is unknown, the failure ends with {@code advice}. */
+  default <T> T post(String path, Object body, Class<T> type, String advice) {
+    String answer = request("POST", path, EngineJson.api().toJson(body), "; " + advice);
+    return EngineJson.api().fromJson(answer, type);
+  }
+
+  default void delete(String path) {
+    request("DELETE", path, "", "");
+  }
+
+  private String request(String method, String path, String json, String advice) {
     // Longer than a manager waits for a leader, so that its own reason arrives.
     Duration limit = Duration.ofMinutes(1);
     try {
-      HttpAnswer answer = send("GET", path, "", limit);
+      HttpAnswer answer = send(method, path, json, limit);
       if (answer.isSuccess()) {
         return new String(answer.body(), UTF_8);
       }
       DockerClient.ErrorResponse error = DockerClient.error(answer);
-      throw isForeign(error, limit) ? new Failure(notWaggle()) : Failure.of(error);
+      String reason = isForeign(error, limit) ? notWaggle() : Failure.of(error).line();
+      throw new Failure(error.isTemporary() ? reason + advice : reason);
     } catch (IOException e) {
-      throw unreachable(e);
+      throw new Failure(unreachable(e).line() + advice);
     }
   }
 
@@ -90,48 +110,6 @@ public interface Connection extends AutoCloseable {
       try (LocalHttpExchange exchange = new LocalHttp(socket).send(method, path, json, limit)) {
         return exchange.answer();
       }
-    }
-  }
-
-  /** Of {@code ~/.docker/config.json}. */
-  record DockerConfig(String currentContext) {}
-
-  /** Connects at the first request. */
-  static Connection of(Caller caller, Optional<String> dataDirectory) {
-    Path node =
-        dataDirectory
-            .map(caller.directory()::resolve)
-            .orElse(caller.nodeDirectory())
-            .resolve("waggle.sock");
-    if (dataDirectory.isPresent()) {
-      return new Local(node);
-    }
-    Optional<String> host = caller.setting("DOCKER_HOST");
-    if (host.isPresent()) {
-      return host.get().startsWith("unix:///")
-          ? new Local(Path.of(host.get().substring("unix://".length())))
-          : new DialStdio(caller, host.get());
-    }
-    String context = caller.setting("DOCKER_CONTEXT").orElseGet(() -> currentContext(caller));
-    // The default context is the engine, which does not know Waggle's swarm.
-    return context.equals("default") && Files.exists(node)
-        ? new Local(node)
-        : new DialStdio(caller, "context " + context);
-  }
-
-  private static String currentContext(Caller caller) {
-    String home = caller.setting("HOME").orElse(System.getProperty("user.home"));
-    Path file = Path.of(caller.setting("DOCKER_CONFIG").orElse(home + "/.docker"), "config.json");
-    try {
-      String name =
-          Files.exists(file)
-              ? EngineJson.api()
-                  .fromJson(Files.readAllBytes(file), DockerConfig.class)
-                  .currentContext()
-              : "";
-      return name.isEmpty() ? "default" : name;
-    } catch (IOException | MalformedJsonException e) {
-      return "of " + file; // docker decides: a guess could deploy to the wrong swarm
     }
   }
 }

@@ -1,26 +1,61 @@
 package dev.waggle.cli.command;
 
-import dev.waggle.cli.DockerClient;
 import dev.waggle.json.MalformedJsonException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 
 /** Why a command ends, in one line that says what to do next. */
-public final class Failure extends Exception {
-  private static final long serialVersionUID = 1L;
+public final class Failure extends RuntimeException {
+  public static final int USAGE = 2;
 
   /** The exit status. */
   public final int status;
 
-  public Failure(int status, String line) {
+  /** A timeout, or no leader. The request may still take effect, and a retry may succeed. */
+  public final boolean temporary;
+
+  public Failure(int status, String line, boolean temporary) {
     super(line, null, false, false);
     this.status = status;
+    this.temporary = temporary;
+  }
+
+  public Failure(int status, String line) {
+    this(status, line, false);
   }
 
   public Failure(String line) {
     this(1, line);
   }
 
+  public String line() {
+    return String.valueOf(getMessage());
+  }
+
   public static Failure usage(String line) {
-    return new Failure(2, line + " (see: waggle help)");
+    return new Failure(USAGE, line);
+  }
+
+  /** Checks a rule about the command line. */
+  public static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw usage(otherwise);
+    }
+  }
+
+  /** The JDK's message for a file is often only its name. */
+  public static Failure of(String attempt, IOException cause) {
+    String reason =
+        cause instanceof FileSystemException system ? system.getReason() : cause.getMessage();
+    if (cause instanceof NoSuchFileException) {
+      reason = "no such file or directory";
+    } else if (cause instanceof AccessDeniedException) {
+      reason = "permission denied";
+    }
+    return new Failure(
+        attempt + ": " + (reason == null ? cause.getClass().getSimpleName() : reason));
   }
 
   public static Failure of(DockerClient.ErrorResponse error) {

@@ -2,38 +2,57 @@ package dev.waggle.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.up.Arguments;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What the script passes to a command that runs on any machine. */
+/**
+ * One run of the command line.
+ *
+ * @param settings what only the start script knows, such as its own path
+ * @param words what the user typed after {@code waggle}
+ */
 public record Invocation(
     Map<String, String> settings, List<String> words, Caller caller, Terminal terminal) {
   /** Takes the script's settings, then {@code --} and the words that the user typed. */
   public static Invocation of(String[] arguments) {
     List<String> words = List.of(arguments);
     int end = words.indexOf("--");
-    Map<String, String> settings = Arguments.settings(Arrays.copyOf(arguments, end));
+    Map<String, String> settings = new HashMap<>();
+    for (String setting : words.subList(0, end)) {
+      String[] parts = setting.split("=", 2);
+      settings.put(parts[0], parts[1]);
+    }
     Map<String, String> environment = new HashMap<>(System.getenv());
     environment.compute("LC_ALL", (name, ours) -> settings.get(name));
-    Terminal terminal =
-        new Terminal(
-            System.in,
-            new PrintStream(System.out, true, UTF_8),
-            new PrintStream(System.err, true, UTF_8),
-            settings.containsKey("attended"),
-            settings.containsKey("coloured"));
+
     // As for Docker's tools, the working directory keeps the links by which it was entered.
     Caller caller =
         new Caller(
             Path.of(settings.getOrDefault("directory", "")).toAbsolutePath(),
             environment,
-            Path.of(settings.getOrDefault("node", "")),
+            Path.of(settings.getOrDefault("node", Target.SYSTEM_DIRECTORY.toString())),
             "docker");
+    boolean toTerminal = settings.containsKey("stdout");
+    // Some CI systems give a job a terminal, at which nobody answers.
+    boolean attended =
+        toTerminal && settings.containsKey("stdin") && caller.setting("CI").isEmpty();
+    boolean coloured =
+        toTerminal && caller.hasAnsiTerminal() && caller.setting("NO_COLOR").isEmpty();
+    PrintStream out = new PrintStream(System.out, true, UTF_8);
+    PrintStream err = new PrintStream(System.err, true, UTF_8);
+    Terminal terminal = new Terminal(System.in, out, err, attended, coloured);
     return new Invocation(settings, words.subList(end + 1, words.size()), caller, terminal);
+  }
+
+  /** The path of {@code bin/waggle}. Fails in the client archive, which has no server. */
+  public Path requireServer() {
+    if (!settings.containsKey("script")) {
+      throw new Failure(
+          "this command needs the server, and this is only the client: install the package or the full archive");
+    }
+    return Path.of(settings.get("script"));
   }
 }

@@ -39,7 +39,7 @@ public record Terminal(
   }
 
   /** YAML or JSON: both read an escaped character as the character. */
-  public void printDocument(String text) throws Failure {
+  public void printDocument(String text) {
     out.print(
         Printable.CONTROL
             .matcher(text.endsWith("\n") ? text : text + "\n")

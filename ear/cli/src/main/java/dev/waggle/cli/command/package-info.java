@@ -1,5 +1,3 @@
-/** What the commands that ask the leader have in common. */
-@NullMarked
+/** What all commands share: their input and output, their failures, and the way to the swarm. */
+@org.jspecify.annotations.NullMarked
 package dev.waggle.cli.command;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,5 @@
 package dev.waggle.cli.doctor;
 
-import dev.waggle.up.Arguments;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,20 +16,14 @@ import java.util.stream.Stream;
  * {@code waggle doctor}: checks this machine, its node and the way to the other nodes. It changes
  * nothing, and needs no running node.
  *
- * <p>Arguments: {@code data=DIR}, {@code peers=HOST[:PORT] ...}, {@code payara=MAJOR} of the build,
+ * <p>Settings: {@code data=DIR}, {@code peers=HOST[:PORT] ...}, {@code payara=MAJOR} of the build,
  * {@code typed=} the name of the command, and the options of the node that are given, as {@code
- * name=value}. Exit status 1 if a check has failed.
+ * name=value}.
  */
-public final class Doctor {
+final class Doctor {
   private static final int AT_ONCE = 64;
 
   private Doctor() {}
-
-  public static void main(String[] arguments) {
-    Report report = examine(Machine.local(), Arguments.settings(arguments));
-    report.lines().forEach(System.out::println);
-    System.exit(report.hasFailures() ? 1 : 0);
-  }
 
   static Report examine(Machine machine, Map<String, String> given) {
     Path data = Path.of(given.getOrDefault("data", "."));

@@ -7,7 +7,7 @@ import static dev.waggle.cli.doctor.Finding.unknown;
 import static dev.waggle.cli.doctor.Finding.warn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.cli.DockerClient;
+import dev.waggle.cli.command.DockerClient;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.AgentSocket;

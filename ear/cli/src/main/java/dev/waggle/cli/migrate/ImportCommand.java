@@ -1,65 +1,74 @@
 package dev.waggle.cli.migrate;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.SwarmCommand;
+import dev.waggle.cli.command.Target;
 import dev.waggle.cli.migrate.Step.Action;
 import dev.waggle.model.meta.Words;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/**
- * {@code waggle import}. The script has checked the arguments, and passes them as {@code
- * name=value}: {@code socket}, {@code from}, {@code save}, any number of {@code name}, and the
- * flags {@code apply}, {@code stopped}, {@code new-subnets} and {@code start}.
- */
-public final class ImportCommand {
+@Command(name = "import")
+public final class ImportCommand extends SwarmCommand {
+
   private static final String UNIX = "unix://";
 
-  private final List<String> arguments;
-  private final Report report;
+  @Option(names = "--from", paramLabel = "FILE")
+  String from = "";
 
-  private ImportCommand(List<String> arguments, PrintStream out) {
-    this.arguments = arguments;
-    this.report = new Report(out);
-  }
+  @Option(names = "--save", paramLabel = "FILE")
+  List<String> save = new ArrayList<>();
 
-  /** Ends with the status of {@link #run}. */
-  public static void main(String[] arguments) {
-    // In the C locale Java would print a label's umlaut as "?", in a line that people paste.
-    PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
-    System.exit(run(List.of(arguments), out, System.err));
-  }
+  @Option(names = "--apply")
+  boolean apply;
 
-  /** Returns 0, or 1 after one line on {@code err} if it fails or has left something out. */
-  public static int run(List<String> arguments, PrintStream out, PrintStream err) {
-    try {
-      new ImportCommand(arguments, out).execute();
+  @Option(names = "--stopped")
+  boolean withoutTasks;
+
+  @Option(names = "--new-subnets")
+  boolean newSubnets;
+
+  @Option(names = "--start")
+  boolean start;
+
+  @Parameters(arity = "0..*", paramLabel = "NAME")
+  List<String> names = new ArrayList<>();
+
+  @Override
+  public int run(Invocation call) {
+    Report report = new Report(call.terminal().out());
+    if (start) {
+      Failure.require(
+          from.isEmpty() && save.isEmpty() && !withoutTasks && !newSubnets,
+          "import --start takes only --apply and names");
+      carryOut(target.local(call).socket(), here -> StartPlan.of(here, names), report);
       return 0;
-    } catch (Failure e) {
-      err.println("waggle: " + Text.printable(e.line()));
-      return 1;
     }
-  }
-
-  private void execute() throws Failure {
-    if (has("save")) {
-      save(Path.of(value("save")));
-    } else if (has("start")) {
-      carryOut(here -> StartPlan.of(here, values("name").toList()));
+    Failure.require(
+        !from.isEmpty(),
+        "import needs --from, like --from unix:///var/run/docker.sock on a manager of Docker's swarm");
+    Failure.require(names.isEmpty(), "only import --start takes names");
+    Failure.require(
+        !from.contains("://") || from.matches("unix:///\\S+"), "--from is not unix:///PATH");
+    if (save.isEmpty()) {
+      Path socket = target.local(call).socket();
+      carryOut(socket, new ImportPlan(docker(report), withoutTasks, newSubnets)::steps, report);
     } else {
-      carryOut(new ImportPlan(docker(), has("stopped"), has("new-subnets"))::steps);
+      boolean alone = save.size() == 1 && !apply && !withoutTasks && !newSubnets;
+      Failure.require(alone, "import --save takes only --from");
+      save(Path.of(save.get(0)), report);
     }
+    return 0;
   }
 
-  private Inventory docker() throws Failure {
-    String from = value("from");
+  private Inventory docker(Report report) {
     if (from.startsWith(UNIX)) {
       return new SwarmReader(Path.of(from.substring(UNIX.length()))).everything();
     }
@@ -68,8 +77,8 @@ public final class ImportCommand {
     return file.inventory();
   }
 
-  private void save(Path file) throws Failure {
-    Inventory docker = docker();
+  private void save(Path file, Report report) {
+    Inventory docker = docker(report);
     InventoryFile.save(docker, Instant.now().truncatedTo(ChronoUnit.SECONDS), file);
     report.steps(PayloadSteps.toFetch(docker));
     report.line(
@@ -82,8 +91,8 @@ public final class ImportCommand {
                 file));
   }
 
-  private void carryOut(Importer.Planner planner) throws Failure {
-    Importer importer = new Importer(Path.of(value("socket")));
+  private void carryOut(Path socket, Importer.Planner planner, Report report) {
+    Importer importer = new Importer(socket);
     List<Step> steps = planner.steps(importer.here());
     report.steps(steps);
     report.line("");
@@ -94,10 +103,10 @@ public final class ImportCommand {
         || steps.stream().flatMap(step -> step.notes().stream()).anyMatch(n -> n.startsWith(" "))) {
       report.line(
           "The docker lines are for this swarm: export DOCKER_HOST="
-              + Text.quoted(UNIX + value("socket")));
+              + Text.quoted(UNIX + Target.real(socket)));
     }
     long changes = steps.stream().filter(Step::changes).count();
-    if (!has("apply")) {
+    if (!apply) {
       report.line(
           changes == 0
               ? "There is nothing to change."
@@ -121,20 +130,5 @@ public final class ImportCommand {
               + Words.count(left, "object")
               + ": do what the rows above say, and run this again");
     }
-  }
-
-  private Stream<String> values(String name) {
-    return arguments.stream()
-        .filter(argument -> argument.startsWith(name + "="))
-        .map(argument -> argument.substring(name.length() + 1));
-  }
-
-  private String value(String name) {
-    Optional<String> last = values(name).reduce((earlier, later) -> later);
-    return last.orElse("");
-  }
-
-  private boolean has(String name) {
-    return !value(name).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.waggle.cli.migrate;
 
+import dev.waggle.cli.command.Failure;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,7 +13,7 @@ import java.util.List;
  */
 record ImportPlan(Inventory docker, boolean stopped, boolean newSubnets) {
 
-  List<Step> steps(Inventory here) throws Failure {
+  List<Step> steps(Inventory here) {
     if (docker.swarm().id().equals(here.swarm().id())) {
       throw new Failure("--from names this swarm itself: name a manager of Docker's swarm");
     }

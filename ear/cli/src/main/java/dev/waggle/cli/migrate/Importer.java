@@ -1,6 +1,7 @@
 package dev.waggle.cli.migrate;
 
-import dev.waggle.cli.DockerClient;
+import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.migrate.Step.Action;
 import dev.waggle.cli.migrate.Step.Write;
 import dev.waggle.model.spec.service.ServiceSpec;
@@ -21,7 +22,7 @@ final class Importer {
 
   /** A plan for any state of this swarm. */
   interface Planner {
-    List<Step> steps(Inventory here) throws Failure;
+    List<Step> steps(Inventory here);
   }
 
   /**
@@ -32,6 +33,15 @@ final class Importer {
    */
   record Outcome(List<Step> done, List<Step> refused) {}
 
+  /** The swarm has refused one object. The import goes on with the others. */
+  private static final class Refused extends Exception {
+    final String reason;
+
+    Refused(String reason) {
+      this.reason = reason;
+    }
+  }
+
   private final DockerClient docker;
   private final SwarmReader reader;
 
@@ -40,7 +50,7 @@ final class Importer {
     this.reader = new SwarmReader(socket);
   }
 
-  Inventory here() throws Failure {
+  Inventory here() {
     return reader.objects();
   }
 
@@ -49,7 +59,7 @@ final class Importer {
    *
    * @throws Failure if it is open whether a write happened; nothing is sent after that one
    */
-  Outcome apply(List<Step> shown, Planner planner) throws Failure {
+  Outcome apply(List<Step> shown, Planner planner) {
     Outcome outcome = persistently(shown, planner);
     List<String> claimed =
         outcome.done().stream()
@@ -65,7 +75,7 @@ final class Importer {
     return new Outcome(outcome.done(), refused);
   }
 
-  private Outcome persistently(List<Step> shown, Planner planner) throws Failure {
+  private Outcome persistently(List<Step> shown, Planner planner) {
     List<Step> done = new ArrayList<>();
     List<Step> refused = attempt(shown, done);
     for (int i = 1; i < ATTEMPTS && !refused.isEmpty(); i++) {
@@ -79,7 +89,7 @@ final class Importer {
     return new Outcome(done, refused);
   }
 
-  private List<Step> attempt(List<Step> steps, List<Step> done) throws Failure {
+  private List<Step> attempt(List<Step> steps, List<Step> done) {
     List<Step> refused = new ArrayList<>();
     Optional<Inventory> ids = Optional.empty();
     for (Step step : steps.stream().filter(Step::changes).toList()) {
@@ -93,25 +103,25 @@ final class Importer {
           create(step.service().get(), ids.get());
         }
         done.add(step);
-      } catch (Failure.Refused e) {
+      } catch (Refused e) {
         refused.add(
-            Step.of(step.subject().kind(), step.subject().name(), Action.REFUSED, e.line()));
+            Step.of(step.subject().kind(), step.subject().name(), Action.REFUSED, e.reason));
       }
     }
     return refused;
   }
 
   /** A missing network's name must not be sent: the swarm would try it as the start of an id. */
-  private void create(ServiceSpec named, Inventory here) throws Failure {
+  private void create(ServiceSpec named, Inventory here) throws Refused {
     for (String network : References.networks(named)) {
       if (here.network(network).isEmpty()) {
-        throw new Failure.Refused("network " + network + " not found");
+        throw new Refused("network " + network + " not found");
       }
     }
     send(Write.post("/services/create", References.byId(named, here)));
   }
 
-  private void send(Write write) throws Failure {
+  private void send(Write write) throws Refused {
     try {
       if (write.body().isPresent()) {
         docker.post(write.path(), write.body().get());
@@ -120,7 +130,7 @@ final class Importer {
       }
     } catch (IOException e) {
       if (e instanceof DockerClient.ErrorResponse error && !error.isUnavailable()) {
-        throw new Failure.Refused(SwarmReader.message(e));
+        throw new Refused(SwarmReader.message(e));
       }
       throw new Failure(
           "the import was interrupted (%s): run it again when the swarm answers, and it does the rest"

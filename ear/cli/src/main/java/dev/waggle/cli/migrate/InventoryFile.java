@@ -1,6 +1,7 @@
 package dev.waggle.cli.migrate;
 
-import dev.waggle.cli.PrivateFile;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.PrivateFile;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.node.WholeFile;
@@ -19,7 +20,7 @@ record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
   private static final long MOST_BYTES = 64L << 20;
 
   /** Writes the whole file or none. Only its owner can read it: specs hold passwords. */
-  static void save(Inventory inventory, Instant now, Path file) throws Failure {
+  static void save(Inventory inventory, Instant now, Path file) {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new Failure(file + " exists: choose another name, or remove it");
     }
@@ -42,7 +43,7 @@ record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
     }
   }
 
-  static InventoryFile load(Path file) throws Failure {
+  static InventoryFile load(Path file) {
     InventoryFile loaded;
     try (InputStream in = Files.newInputStream(file)) {
       if (Files.size(file) > MOST_BYTES) {

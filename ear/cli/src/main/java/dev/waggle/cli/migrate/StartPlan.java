@@ -1,5 +1,6 @@
 package dev.waggle.cli.migrate;
 
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.migrate.Step.Action;
 import dev.waggle.cli.migrate.Step.Kind;
 import dev.waggle.cli.migrate.Step.Write;
@@ -18,7 +19,7 @@ final class StartPlan {
    *
    * @param names the services or stacks to start; empty selects all
    */
-  static List<Step> of(Inventory here, List<String> names) throws Failure {
+  static List<Step> of(Inventory here, List<String> names) {
     for (String name : names) {
       if (here.services().stream().noneMatch(service -> isMeant(service, name))) {
         throw new Failure("no service or stack " + name + " here: see docker service ls");

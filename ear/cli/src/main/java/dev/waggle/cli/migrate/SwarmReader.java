@@ -3,7 +3,8 @@ package dev.waggle.cli.migrate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Comparator.comparing;
 
-import dev.waggle.cli.DockerClient;
+import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Failure;
 import dev.waggle.json.MalformedJsonException;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.api.VolumeInspect;
@@ -74,7 +75,7 @@ final class SwarmReader {
   }
 
   /** The objects, without asking for tasks. */
-  Inventory objects() throws Failure {
+  Inventory objects() {
     Inventory.Swarm swarm = swarm();
     // Services come first: what they use cannot be removed before it is read.
     List<Service> services =
@@ -96,7 +97,7 @@ final class SwarmReader {
         volumes());
   }
 
-  private List<VolumeInspect> volumes() throws Failure {
+  private List<VolumeInspect> volumes() {
     return one("/volumes", Listed.class).volumes().stream()
         .filter(volume -> volume.clusterVolume().isPresent())
         .sorted(comparing(VolumeInspect::name))
@@ -107,7 +108,7 @@ final class SwarmReader {
    * The objects, and what only tasks tell: where volumes and secrets are, and the options of
    * networks with a local driver, which a manager omits from the network itself.
    */
-  Inventory everything() throws Failure {
+  Inventory everything() {
     Inventory read = objects();
     List<Inventory.Placed> placed = new ArrayList<>();
     Map<String, NetworkSpec> specs = new TreeMap<>();
@@ -161,7 +162,7 @@ final class SwarmReader {
     return placed;
   }
 
-  private Inventory.Swarm swarm() throws Failure {
+  private Inventory.Swarm swarm() {
     Membership member = one("/info", Info.class).swarm();
     String node = "the node at " + socket;
     if (member.localNodeState().equals("locked")) {
@@ -180,7 +181,7 @@ final class SwarmReader {
   }
 
   /** No list has them. */
-  private Map<String, String> predefined() throws Failure {
+  private Map<String, String> predefined() {
     Map<String, String> names = new TreeMap<>();
     for (String name : List.of("bridge", "host")) {
       names.put(one("/networks/" + name + "?scope=swarm", Identified.class).id(), name);
@@ -188,19 +189,19 @@ final class SwarmReader {
     return names;
   }
 
-  private <T> List<T> sorted(String path, Class<T> type, Function<T, String> name) throws Failure {
+  private <T> List<T> sorted(String path, Class<T> type, Function<T, String> name) {
     return list(path, type).stream().sorted(Comparator.comparing(name)).toList();
   }
 
-  private <T> T one(String path, Class<T> type) throws Failure {
+  private <T> T one(String path, Class<T> type) {
     return get(path, at -> docker.get(at, type));
   }
 
-  private <T> List<T> list(String path, Class<T> type) throws Failure {
+  private <T> List<T> list(String path, Class<T> type) {
     return get(path, at -> docker.list(at, type));
   }
 
-  private <T> T get(String path, DockerClient.Call<T> call) throws Failure {
+  private <T> T get(String path, DockerClient.Call<T> call) {
     try {
       return call.at(path);
     } catch (IOException | MalformedJsonException e) {

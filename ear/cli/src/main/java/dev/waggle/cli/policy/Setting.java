@@ -34,7 +34,7 @@ enum Setting {
   final String word;
   final String field;
   final String meaning;
-  private final String example;
+  final String example;
 
   Setting(String word, String field, String example, String meaning) {
     this.word = word;
@@ -43,7 +43,7 @@ enum Setting {
     this.meaning = meaning;
   }
 
-  static Setting named(String name) throws Failure {
+  static Setting named(String name) {
     for (Setting setting : values()) {
       if (name.equalsIgnoreCase(setting.word) || name.equalsIgnoreCase(setting.field)) {
         return setting;
@@ -64,7 +64,7 @@ enum Setting {
   }
 
   /** A Boolean or a Duration. The leader checks the range. */
-  Object parse(String text) throws Failure {
+  Object parse(String text) {
     boolean isSwitch = this == REBALANCE || this == CLEANUP || this == IPV6;
     String lower = text.toLowerCase(Locale.ROOT);
     Optional<?> value = isSwitch ? onOrOff(lower) : duration(lower);

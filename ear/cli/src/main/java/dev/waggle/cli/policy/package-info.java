@@ -1,5 +1,3 @@
 /** {@code waggle settings} and {@code waggle explain}. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.cli.policy;
-
-import org.jspecify.annotations.NullMarked;

@@ -16,23 +16,19 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A deploy or a rollback: plan, ask, write, follow. */
-record Deployment(String stack, CommandLine line, StackApi api, Terminal terminal) {
+record Deployment(String stack, RolloutOptions options, StackApi api, Terminal terminal) {
   private static final int MOST_PLANS = 4;
 
-  /**
-   * @param request the body, with or without a check
-   */
+  /** The request is built twice: without a check for the plan, and with one for the write. */
   private record Write(
       String planRoute, String route, Function<Optional<String>, Object> request) {}
 
-  int deploy(DeployRequest request) throws Failure {
+  int deploy(DeployRequest request, boolean rollbackOnFailure) {
     StackDeployed deployed =
-        write(new Write("plan", "deploy", request::withCheck), line.value(Option.CHECK), asks());
+        write(new Write("plan", "deploy", request::withCheck), options.check, asks());
     int exit = follow(deployed);
-    if (exit == Exit.FAILED
-        && line.has(Option.ROLLBACK_ON_FAILURE)
-        && (deployed.changed() || isUnproven())) {
-      new Deployment(stack, line, api.afresh(), terminal).undo(deployed.revision());
+    if (exit == Exit.FAILED && rollbackOnFailure && (deployed.changed() || isUnproven())) {
+      new Deployment(stack, options, api.afresh(), terminal).undo(deployed.revision());
     } else if (exit == Exit.FAILED) {
       terminal.say(
           "mend the cause and deploy again"
@@ -42,7 +38,7 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
   }
 
   /** A repeated CI job changes nothing, and follows the rollout that the first one began. */
-  private boolean isUnproven() throws Failure {
+  private boolean isUnproven() {
     return EngineJson.api()
         .listFromJson(api.get(stack, "revisions").getBytes(UTF_8), RevisionSummary.class)
         .stream()
@@ -53,28 +49,18 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
                     && newest.state() != Rollout.CONVERGED);
   }
 
-  int rollBack() throws Failure {
-    return follow(
-        write(
-            rollback(Optional.empty(), line.value(Option.MESSAGE).orElse("")),
-            line.value(Option.CHECK),
-            asks()));
+  int rollBack(Optional<Long> to) {
+    return follow(write(rollback(to, Optional.empty(), options.message), options.check, asks()));
   }
 
   private void undo(long failed) {
     try {
       terminal.print("");
-      int exit =
-          follow(
-              write(
-                  rollback(Optional.of(failed), "revision " + failed + " failed"),
-                  Optional.empty(),
-                  false));
-      terminal.say(
-          "revision "
-              + failed
-              + " has failed, and "
-              + (exit == Exit.DONE ? "was rolled back" : "so has its rollback"));
+      Write back =
+          rollback(Optional.empty(), Optional.of(failed), "revision " + failed + " failed");
+      int exit = follow(write(back, Optional.empty(), false));
+      String outcome = exit == Exit.DONE ? "was rolled back" : "so has its rollback";
+      terminal.say("revision " + failed + " has failed, and " + outcome);
     } catch (Failure e) {
       terminal.say(
           (api.mayHaveWritten() ? "the rollback's outcome is unknown: " : "not rolled back: ")
@@ -82,18 +68,16 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
     }
   }
 
-  private Write rollback(Optional<Long> from, String message) {
+  private Write rollback(Optional<Long> to, Optional<Long> from, String message) {
     return new Write(
-        "rollback/plan",
-        "rollback",
-        check -> new RollbackRequest(line.revision(), from, check, message));
+        "rollback/plan", "rollback", check -> new RollbackRequest(to, from, check, message));
   }
 
   private boolean asks() {
-    return terminal.attended() && !line.has(Option.YES) && line.value(Option.CHECK).isEmpty();
+    return terminal.attended() && !options.yes && options.check.isEmpty();
   }
 
-  private StackDeployed write(Write write, Optional<String> approved, boolean asks) throws Failure {
+  private StackDeployed write(Write write, Optional<String> approved, boolean asks) {
     StackPlan first = plan(write, asks);
     for (int plans = 1; ; plans++) {
       StackPlan plan = plans == 1 ? first : plan(write, asks);
@@ -118,11 +102,11 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
     }
   }
 
-  private StackPlan plan(Write write, boolean asks) throws Failure {
+  private StackPlan plan(Write write, boolean asks) {
     PlanAnswer plan =
         PlanAnswer.of(api.plan(stack, write.planRoute(), write.request().apply(Optional.empty())));
     terminal.say(plan.stack().notes());
-    if (asks || !line.has(Option.QUIET)) {
+    if (asks || !options.quiet) {
       terminal.printPlan(plan.lines());
       terminal.print("");
     }
@@ -134,15 +118,15 @@ record Deployment(String stack, CommandLine line, StackApi api, Terminal termina
     return plan.stack();
   }
 
-  private int follow(StackDeployed deployed) throws Failure {
-    Consumer<String> progress = line.has(Option.QUIET) ? text -> {} : terminal::print;
+  private int follow(StackDeployed deployed) {
+    Consumer<String> progress = options.quiet ? text -> {} : terminal::print;
     if (deployed.changed()) {
       progress.accept(
           "Revision "
               + deployed.revision()
               + " is stored. It rolls out also without this command.");
     }
-    return line.has(Option.DETACH)
+    return options.detach
         ? Exit.DONE
         : new Follower(api, terminal, progress).follow(stack, deployed.revision());
   }

@@ -2,12 +2,12 @@ package dev.waggle.cli.stack;
 
 /** The exit statuses that scripts rely on. */
 final class Exit {
+
   static final int DONE = 0;
 
   /** A promise that nothing was changed. */
   static final int REFUSED = 1;
 
-  static final int USAGE = 2;
   static final int FAILED = 3;
 
   /** Timed out, overtaken, or no answer. */

@@ -21,7 +21,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
   private static final int MOST_LOGS = 3;
   private static final int FRAME_HEADER = 8;
 
-  int follow(String stack, long revision) throws Failure {
+  int follow(String stack, long revision) {
     Map<String, String> said = new HashMap<>();
     List<StackStatus.Part> open = List.of();
     do {
@@ -67,7 +67,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
             .formatted(revision, by, stack));
   }
 
-  private int failed(StackStatus now) throws Failure {
+  private int failed(StackStatus now) {
     List<StackStatus.Part> failed = parts(now, Rollout.FAILED);
     for (StackStatus.Part part : failed) {
       // A rollback on failure would undo that change.
@@ -76,7 +76,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
       }
     }
     failed.stream()
-        .filter(part -> part.failedTask().filter(CommandLine::isName).isPresent())
+        .filter(part -> part.failedTask().filter(id -> id.matches(StackCommand.SAFE)).isPresent())
         .limit(MOST_LOGS)
         .forEach(this::printLog);
     failed.forEach(part -> terminal.say(part.name() + " has failed: " + part.text()));
@@ -85,7 +85,7 @@ record Follower(StackApi api, Terminal terminal, Consumer<String> progress) {
 
   private void printLog(StackStatus.Part part) {
     List<String> lines =
-        api.glance(
+        api.tryGet(
                 "/tasks/"
                     + part.failedTask().orElseThrow()
                     + "/logs?stdout=1&stderr=1&tail="

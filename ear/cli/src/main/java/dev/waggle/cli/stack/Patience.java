@@ -3,12 +3,7 @@ package dev.waggle.cli.stack;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
-/**
- * How long the command waits.
- *
- * @param pause between two polls or attempts
- * @param shortestRequest what a request gets, however little time is left
- */
+/** The pause between polls, and the least time that a request gets near the deadline. */
 record Patience(Duration pause, Duration shortestRequest) {
   static final Patience USUAL = new Patience(Duration.ofMillis(500), Duration.ofSeconds(10));
 

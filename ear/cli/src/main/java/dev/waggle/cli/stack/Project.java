@@ -2,6 +2,7 @@ package dev.waggle.cli.stack;
 
 import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Target;
 import dev.waggle.compose.ComposeLoader;
 import dev.waggle.compose.Loaded;
 import dev.waggle.compose.Sources;
@@ -42,11 +43,11 @@ final class Project implements Sources {
   private final Map<String, Payload> files = new TreeMap<>();
   private final Map<String, String> variables = new TreeMap<>();
 
-  Project(CommandLine line, Caller caller, InputStream in) throws Failure {
+  Project(ComposeOptions options, Caller caller, InputStream in) {
     this.caller = caller;
     // Docker takes a list with commas, too.
     List<String> compose =
-        line.all(Option.COMPOSE_FILE).stream()
+        options.files.stream()
             .flatMap(
                 word ->
                     Files.exists(typed(word)) ? Stream.of(word) : Stream.of(word.split(",", -1)))
@@ -63,8 +64,8 @@ final class Project implements Sources {
     request =
         new StackSource(
             paths(compose, in),
-            paths(line.all(Option.ENV_FILE), in),
-            line.all(Option.PROFILE),
+            paths(options.envFiles, in),
+            options.profiles,
             Optional.of(directory.toString()),
             Map.of(),
             Map.of());
@@ -79,7 +80,7 @@ final class Project implements Sources {
     return word.matches("-|/dev/(stdin|null)|/(dev|proc/self)/fd/\\d+");
   }
 
-  private List<String> paths(List<String> words, InputStream in) throws Failure {
+  private List<String> paths(List<String> words, InputStream in) {
     List<String> paths = new ArrayList<>();
     for (String word : words) {
       paths.add(isPipe(word) ? drain(word, in) : directory.relativize(typed(word)).toString());
@@ -87,11 +88,11 @@ final class Project implements Sources {
     return paths;
   }
 
-  private String drain(String word, InputStream in) throws Failure {
+  private String drain(String word, InputStream in) {
     boolean standard = word.matches("-|/dev/stdin");
     String name = standard ? STDIN : "<pipe " + (piped.size() + 1) + ">";
     if (piped.containsKey(name)) {
-      throw CommandLine.usage("only one file can come from standard input");
+      throw Failure.usage("only one file can come from standard input");
     }
     try (InputStream own = standard ? InputStream.nullInputStream() : new FileInputStream(word)) {
       // Without the buffer, Java 17 seeks in the pipe.
@@ -124,7 +125,7 @@ final class Project implements Sources {
 
     return files.keySet().stream()
         .filter(this::isOutside)
-        .map(path -> real(onDisk(path)))
+        .map(path -> Target.real(onDisk(path)))
         .map(Path::toString)
         .distinct()
         .toList();
@@ -133,17 +134,10 @@ final class Project implements Sources {
   @Override
   public boolean isOutside(String path) {
     try {
-      return !piped.containsKey(path) && !real(onDisk(path)).startsWith(real(directory));
+      return !piped.containsKey(path)
+          && !Target.real(onDisk(path)).startsWith(Target.real(directory));
     } catch (InvalidPathException e) {
       return false; // it cannot be read either
-    }
-  }
-
-  private static Path real(Path path) {
-    try {
-      return path.toRealPath();
-    } catch (IOException e) {
-      return path;
     }
   }
 

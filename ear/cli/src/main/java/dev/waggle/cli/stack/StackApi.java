@@ -2,9 +2,9 @@ package dev.waggle.cli.stack;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.waggle.cli.DockerClient;
-import dev.waggle.cli.DockerClient.ErrorResponse;
 import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.DockerClient.ErrorResponse;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
@@ -44,6 +44,7 @@ final class StackApi {
   private Patience.Deadline deadline;
   private boolean reached;
   private boolean mayHaveWritten;
+  private String writtenStack = "NAME";
 
   private record Refusal(List<Note> notes) {}
 
@@ -59,6 +60,10 @@ final class StackApi {
     return connection.name();
   }
 
+  String writtenStack() {
+    return writtenStack;
+  }
+
   boolean mayHaveWritten() {
     return mayHaveWritten;
   }
@@ -69,7 +74,7 @@ final class StackApi {
   }
 
   /** Empty if there is no such stack. */
-  Optional<StackStatus> status(String stack) throws Failure {
+  Optional<StackStatus> status(String stack) {
     HttpAnswer answer = read("GET", stack, "status", "");
     ErrorResponse error = DockerClient.error(answer);
     return answer.status() == 404 && error.isExplained() && !error.isUnknownRoute()
@@ -78,7 +83,7 @@ final class StackApi {
   }
 
   /** A stack that was removed keeps its dialect, unless the manager is of an older version. */
-  Dialect dialect(String stack) throws Failure {
+  Dialect dialect(String stack) {
     Optional<StackStatus> status = status(stack);
     if (status.isPresent()) {
       return status.get().dialect();
@@ -89,17 +94,17 @@ final class StackApi {
         : EngineJson.api().fromJson(body(answer), StackDefaults.class).dialect();
   }
 
-  String get(String stack, String route) throws Failure {
+  String get(String stack, String route) {
     return body(read("GET", stack, route, ""));
   }
 
-  String plan(String stack, String route, Object request) throws Failure {
+  String plan(String stack, String route, Object request) {
     return body(read("POST", stack, route, EngineJson.api().toJson(request)));
   }
 
   /** Starts the timeout. Empty if nothing was written, and the caller should plan again. */
-  Optional<StackDeployed> write(String stack, String route, Object request, boolean mayPlanAgain)
-      throws Failure {
+  Optional<StackDeployed> write(String stack, String route, Object request, boolean mayPlanAgain) {
+    writtenStack = stack;
     deadline = patience.start(timeout);
     HttpAnswer answer = send("POST", stack + "/" + route, EngineJson.api().toJson(request), true);
     if (answer.status() == 409 && mayPlanAgain && !mayHaveWritten) {
@@ -116,11 +121,11 @@ final class StackApi {
   }
 
   /** One short attempt, for what only adds to a message. */
-  Optional<byte[]> glance(String path) {
-    return connection.glance(path, patience.shortestRequest());
+  Optional<byte[]> tryGet(String path) {
+    return connection.tryGet(path, patience.shortestRequest());
   }
 
-  private HttpAnswer read(String method, String stack, String route, String json) throws Failure {
+  private HttpAnswer read(String method, String stack, String route, String json) {
     if (!mayHaveWritten) {
       deadline = patience.start(Collections.min(List.of(timeout, longest(method))));
     }
@@ -131,7 +136,7 @@ final class StackApi {
     return method.equals("GET") ? LONGEST_GET : LONGEST_POST;
   }
 
-  private HttpAnswer send(String method, String path, String json, boolean writes) throws Failure {
+  private HttpAnswer send(String method, String path, String json, boolean writes) {
     for (boolean first = true; ; first = false) {
       String trouble;
       try {
@@ -166,7 +171,7 @@ final class StackApi {
     return PASSING.matcher(error.getMessage()).find() || (reached && error.status() >= 502);
   }
 
-  private String body(HttpAnswer answer) throws Failure {
+  private String body(HttpAnswer answer) {
     if (answer.isSuccess()) {
       return new String(answer.body(), UTF_8);
     }
@@ -185,7 +190,7 @@ final class StackApi {
     throw Failure.of(error);
   }
 
-  static void requireNoError(List<Note> notes) throws Failure {
+  static void requireNoError(List<Note> notes) {
     long errors = notes.stream().filter(Note::isError).count();
     if (errors > 0) {
       throw new Failure("refused because of " + Words.count(errors, "error"));

@@ -1,212 +1,83 @@
 package dev.waggle.cli.stack;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
-import dev.waggle.cli.command.Terminal;
-import dev.waggle.compose.ComposeLoader;
-import dev.waggle.compose.Loaded;
-import dev.waggle.json.EngineJson;
+import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.json.MalformedJsonException;
-import dev.waggle.model.api.NetworkCreateRequest;
-import dev.waggle.model.spec.ConfigSpec;
-import dev.waggle.model.spec.SecretSpec;
-import dev.waggle.model.spec.service.ServiceSpec;
-import dev.waggle.model.stack.DeployRequest;
-import dev.waggle.model.stack.Dialect;
-import dev.waggle.model.stack.Note;
-import dev.waggle.model.stack.RevisionSummary;
-import dev.waggle.model.stack.StackSpecs;
-import dev.waggle.model.stack.StackStatus;
+import dev.waggle.model.policy.GoDuration;
+import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.stream.Stream;
+import picocli.CommandLine.Option;
 
-/** Runs {@code waggle stack}. */
-public final class StackCommand {
-  private final CommandLine line;
-  private final Caller caller;
-  private final Terminal terminal;
-  private final StackApi api;
+/** What the commands of {@code waggle stack} share: the connection and the exit statuses. */
+abstract class StackCommand extends SwarmCommand {
+  /** What is safe in a request's path. */
+  static final String SAFE = "\\w[\\w.-]*";
 
-  private record Bodies(
-      List<ServiceSpec> services,
-      List<NetworkCreateRequest> networks,
-      List<SecretSpec> secrets,
-      List<ConfigSpec> configs,
-      List<Note> notes) {}
+  static final String NAME = "(?!.*\\.ya?ml$)" + SAFE;
 
-  private StackCommand(CommandLine line, Caller caller, Terminal terminal, StackApi api) {
-    this.line = line;
-    this.caller = caller;
-    this.terminal = terminal;
-    this.api = api;
+  /** Has no effect. Scripts for Docker's tools may have it. */
+  @Option(names = "--", hidden = true)
+  boolean separator;
+
+  /** Tests replace it. */
+  Patience patience = Patience.USUAL;
+
+  String timeout = "10m";
+
+  abstract int run(Invocation call, StackApi api);
+
+  @Override
+  public Map<String, String> alternatives() {
+    return Map.of(
+        "--with-registry-auth",
+            "leave it out, and store the login once: echo USER:TOKEN | docker secret create"
+                + " -l dev.waggle.registry=HOST login -",
+        "--orchestrator", "leave it out",
+        "--skip-interpolation", "write $$ for a dollar sign that is no variable",
+        "--dry-run", "use waggle stack plan",
+        "--context", "set DOCKER_CONTEXT",
+        "-H|--host", "set DOCKER_HOST",
+        "--tls.*", "set DOCKER_TLS_VERIFY and DOCKER_CERT_PATH",
+        "-p|--project-name", "give the stack's name as the last argument",
+        "--remove-orphans", "use --prune");
   }
 
-  public static void main(String[] arguments) {
-    Invocation typed = Invocation.of(arguments);
-    System.exit(run(typed.words(), typed.caller(), typed.terminal(), Patience.USUAL));
-  }
-
-  static int run(List<String> words, Caller caller, Terminal terminal, Patience patience) {
-    try {
-      CommandLine line = new CommandLine(words);
-      try (Connection connection = Connection.of(caller, line.value(Option.DATA_DIR))) {
-        return new StackCommand(
-                line, caller, terminal, new StackApi(connection, terminal, patience, line.timeout))
-            .run();
-      }
-    } catch (Failure e) {
-      terminal.say(String.valueOf(e.getMessage()));
-      return e.status;
-    }
-  }
-
-  private int run() throws Failure {
+  @Override
+  public int run(Invocation call) {
+    Duration limit =
+        GoDuration.parse(timeout)
+            .filter(time -> !time.isZero() && time.toDays() < 365)
+            .orElseThrow(() -> Failure.usage("--timeout needs a duration, like 90s or 10m"));
+    Connection connection = target.likeDocker(call.caller());
+    StackApi api = new StackApi(connection, call.terminal(), patience, limit);
     Failure failure;
-    try {
-      return verb(line.name().orElse(""));
+    try (connection) {
+      return run(call, api);
     } catch (Failure e) {
       failure = e;
     } catch (MalformedJsonException e) {
       failure = Failure.of(e);
     } catch (RuntimeException | VirtualMachineError e) {
       // The JVM would exit with 1. The message could quote a secret.
-      failure =
-          new Failure(
-              "internal error: "
-                  + e.getClass().getName()
-                  + " at "
-                  + Stream.of(e.getStackTrace()).limit(5).toList());
+      List<StackTraceElement> place = Stream.of(e.getStackTrace()).limit(5).toList();
+      failure = new Failure("internal error: " + e.getClass().getName() + " at " + place);
     }
     if (failure.status == Exit.REFUSED && api.mayHaveWritten()) {
-      terminal.say(String.valueOf(failure.getMessage()));
+      call.terminal().say(failure.line());
       throw new Failure(
-          Exit.UNKNOWN,
-          "the outcome is unknown: see waggle stack history " + line.name().orElse("NAME"));
+          Exit.UNKNOWN, "the outcome is unknown: see waggle stack history " + api.writtenStack());
     }
     throw failure;
   }
 
-  private int verb(String stack) throws Failure {
-    switch (line.verb) {
-      case "config" -> config(new Project(line, caller, terminal.in()));
-      case "history" -> history(stack);
-      case "export" -> terminal.printDocument(api.get(stack, "export"));
-      case "rollback" -> {
-        return new Deployment(stack, line, api, terminal).rollBack();
-      }
-      default -> {
-        return planOrDeploy(new Project(line, caller, terminal.in()));
-      }
-    }
-    return Exit.DONE;
-  }
-
-  private void config(Project project) throws Failure {
-    Dialect dialect = askedDialect().orElse(Dialect.COMPOSE);
-    if (line.wantsJson()) {
-      Loaded loaded = project.load(line.name(), dialect);
-      StackSpecs specs = loaded.specs();
-      terminal.printDocument(
-          EngineJson.api()
-              .toJson(
-                  new Bodies(
-                      specs.services(),
-                      specs.networks(),
-                      specs.secrets().stream().map(SecretSpec::withoutData).toList(),
-                      specs.configs().stream()
-                          .map(
-                              config ->
-                                  loaded.mountedConfigs().contains(config.nameOrEmpty())
-                                      ? config.withData(Optional.empty())
-                                      : config)
-                          .toList(),
-                      notes(loaded))));
-      report(loaded);
-      return;
-    }
-    ComposeLoader.Rendered rendered = project.render(line.name(), dialect);
-    report(rendered.loaded());
-    if (!line.has(Option.QUIET)) {
-      terminal.printDocument(rendered.yaml());
-    }
-  }
-
-  private List<Note> notes(Loaded loaded) {
-    return loaded.notes().stream()
-        .map(note -> line.has(Option.STRICT) ? note.strict() : note)
-        .toList();
-  }
-
-  private void report(Loaded loaded) throws Failure {
-    terminal.say(notes(loaded));
-    StackApi.requireNoError(notes(loaded));
-  }
-
-  private Optional<Dialect> askedDialect() {
-    return line.value(Option.DIALECT).flatMap(Dialect::fromApi);
-  }
-
-  private int planOrDeploy(Project project) throws Failure {
-    String stack = line.name().isPresent() ? line.name().get() : nameOf(project);
-    Dialect dialect = askedDialect().orElse(api.dialect(stack));
-    Loaded loaded = project.load(Optional.of(stack), dialect);
-    if (loaded.isRefused()) {
-      report(loaded); // otherwise the plan has these notes
-    }
-    project.outside().forEach(file -> terminal.say("sending from outside the project: " + file));
-    DeployRequest request =
-        DeployRequest.of(project.touched())
-            .withDialect(Optional.of(dialect))
-            .withRules(line.value(Option.RULES).map(Integer::valueOf))
-            .withPrune(line.has(Option.PRUNE))
-            .withStrict(line.has(Option.STRICT))
-            .withMessage(line.value(Option.MESSAGE).orElse(""))
-            .withResolveImage(
-                line.value(Option.RESOLVE_IMAGE)
-                    .map(
-                        word -> DeployRequest.ResolveImage.valueOf(word.toUpperCase(Locale.ROOT))));
-    return line.verb.equals("plan")
-        ? plan(api.plan(stack, "plan", request))
-        : new Deployment(stack, line, api, terminal).deploy(request);
-  }
-
-  private String nameOf(Project project) throws Failure {
-    Loaded loaded = project.load(Optional.empty(), askedDialect().orElse(Dialect.COMPOSE));
-    if (!CommandLine.isName(loaded.name())) {
-      report(loaded);
-      throw CommandLine.usage("give the stack a name, like shop");
-    }
-    return loaded.name();
-  }
-
-  private int plan(String json) throws Failure {
-    PlanAnswer plan = PlanAnswer.of(json);
-    terminal.say(plan.stack().notes());
-    if (line.wantsJson()) {
-
-      terminal.printDocument(json);
-    } else {
-      terminal.printPlan(plan.lines());
-      terminal.print("Check: " + plan.stack().check());
-    }
-    return plan.hasChanges() && line.has(Option.EXIT_CODE) ? Exit.CHANGES : Exit.DONE;
-  }
-
-  private void history(String stack) throws Failure {
-    String json = api.get(stack, "revisions");
-    if (line.wantsJson()) {
-      terminal.printDocument(json);
-    } else {
-      terminal.printPlan(
-          HistoryText.of(
-              EngineJson.api().listFromJson(json.getBytes(UTF_8), RevisionSummary.class),
-              api.status(stack).map(StackStatus::drift).orElse(List.of())));
+  abstract static class Timed extends StackCommand {
+    @Option(names = "--timeout", paramLabel = "DURATION")
+    void timeout(String text) {
+      timeout = text;
     }
   }
 }

@@ -1,5 +1,3 @@
 /** {@code waggle stack}: Compose files on this machine become a stack in a swarm. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.cli.stack;
-
-import org.jspecify.annotations.NullMarked;

@@ -3,6 +3,7 @@ package dev.waggle.cli.top;
 import dev.waggle.cli.command.Connection;
 import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.SwarmCommand;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.json.MalformedJsonException;
@@ -11,93 +12,75 @@ import dev.waggle.model.usage.UsageReport;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** Runs {@code waggle top}. */
-public final class TopCommand {
-  private final TopLine line;
-  private final Connection connection;
-  private final Terminal terminal;
-  private final Optional<Screen> screen;
+@Command(name = "top")
+public final class TopCommand extends SwarmCommand {
+  @Mixin final TopQuery query = new TopQuery();
 
-  private TopCommand(TopLine line, Connection connection, Invocation typed) {
-    this.line = line;
-    this.connection = connection;
-    this.terminal = typed.terminal();
-    this.screen = Screen.of(typed.settings().getOrDefault("screen", "")).filter(any -> !line.json);
-  }
+  @Option(names = "--json")
+  boolean json;
 
-  public static void main(String[] arguments) {
-    System.exit(run(Invocation.of(arguments), TopCommand::pause));
-  }
+  @Option(names = "--watch")
+  boolean watch;
+
+  /** Waits, and says whether {@code --watch} goes on. Tests replace it. */
+  BooleanSupplier again = TopCommand::pause;
 
   private static boolean pause() {
     LockSupport.parkNanos(UsageReport.PERIOD.dividedBy(2).toNanos());
     return true;
   }
 
-  /**
-   * @param again waits, and says whether {@code --watch} goes on
-   */
-  static int run(Invocation typed, BooleanSupplier again) {
-    try {
-      TopLine line = new TopLine(typed.words());
-      try (Connection connection = Connection.of(typed.caller(), line.dataDirectory)) {
-        TopCommand top = new TopCommand(line, connection, typed);
-        top.show();
-        // Java ignores SIGPIPE, so only this ends a watch whose reader is gone.
-        while (line.watch && !typed.terminal().out().checkError() && again.getAsBoolean()) {
-          top.refresh();
+  @Override
+  public Map<String, String> alternatives() {
+    return Map.of("--format", "use --json");
+  }
+
+  @Override
+  public int run(Invocation call) {
+    Terminal terminal = call.terminal();
+    Optional<Screen> screen =
+        Screen.of(call.settings().getOrDefault("stdout", ""))
+            .filter(any -> !json && call.caller().hasAnsiTerminal());
+    try (Connection connection = target.likeDocker(call.caller())) {
+      show(connection.get(query.path()), terminal, screen);
+      // Java ignores SIGPIPE, so only this ends a watch whose reader is gone.
+      while (watch && !terminal.out().checkError() && again.getAsBoolean()) {
+        try {
+          show(connection.get(query.path()), terminal, screen);
+        } catch (Failure | MalformedJsonException e) {
+          // A watch outlasts an election or a restart, and shows no old figures meanwhile.
+          screen.ifPresent(any -> terminal.out().print(Screen.CLEAR));
+          terminal.say("trying again: " + e.getMessage());
         }
       }
-      return 0;
-    } catch (Failure e) {
-      typed.terminal().say(String.valueOf(e.getMessage()));
-      return e.status;
     }
+    return 0;
   }
 
-  /** A watch outlasts an election or a restart, and shows no old figures meanwhile. */
-  private void refresh() {
-    try {
-      show();
-    } catch (Failure e) {
-      clear();
-      terminal.say("trying again: " + e.getMessage());
+  private void show(String answer, Terminal terminal, Optional<Screen> screen) {
+    UsageAnswer usage = EngineJson.api().fromJson(answer, UsageAnswer.class);
+    if (json) {
+      terminal.printDocument(answer);
+      return;
     }
-  }
-
-  private void show() throws Failure {
-    try {
-      String json = connection.fromLeader(line.path());
-      UsageAnswer usage = EngineJson.api().fromJson(json, UsageAnswer.class);
-      if (line.json) {
-        terminal.printDocument(json);
-      } else if (line.watch) {
-        draw(usage);
+    List<String> lines = new ArrayList<>(TopText.of(usage, query));
+    if (watch) {
+      lines.add(0, "Usage at " + usage.at().truncatedTo(ChronoUnit.SECONDS));
+      if (screen.isPresent()) {
+        terminal.out().print(Screen.CLEAR);
+        lines = screen.get().fit(lines);
       } else {
-        TopText.of(usage, line).forEach(terminal::print);
+        lines.add("");
       }
-    } catch (MalformedJsonException e) {
-      throw Failure.of(e);
     }
-  }
-
-  private void draw(UsageAnswer usage) {
-    List<String> lines = new ArrayList<>(TopText.of(usage, line));
-    lines.add(0, "Usage at " + usage.at().truncatedTo(ChronoUnit.SECONDS));
-    clear();
-    if (screen.isPresent()) {
-      screen.get().fit(lines).forEach(terminal::print);
-    } else {
-      lines.forEach(terminal::print);
-      terminal.print("");
-    }
-  }
-
-  private void clear() {
-    screen.ifPresent(any -> terminal.out().print(Screen.CLEAR));
+    lines.forEach(terminal::print);
   }
 }

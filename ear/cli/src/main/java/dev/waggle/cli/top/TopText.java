@@ -23,7 +23,7 @@ final class TopText {
 
   private TopText() {}
 
-  static List<String> of(UsageAnswer usage, TopLine asked) {
+  static List<String> of(UsageAnswer usage, TopQuery asked) {
     TopText text = new TopText();
     text.nodes(usage.nodes());
     text.more(usage.moreNodes(), "node");
@@ -129,7 +129,7 @@ final class TopText {
     if (count > 0) {
       lines.add(
           "and %s: --limit shows up to %s"
-              .formatted(Words.count(count, "more " + noun), TopLine.MOST_ROWS));
+              .formatted(Words.count(count, "more " + noun), TopQuery.MAX_ROWS));
     }
   }
 

@@ -1,5 +1,3 @@
 /** {@code waggle top}: what nodes, services and tasks use. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.cli.top;
-
-import org.jspecify.annotations.NullMarked;

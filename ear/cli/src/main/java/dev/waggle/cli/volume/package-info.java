@@ -1,5 +1,3 @@
 /** {@code waggle volume ls}: the local volumes of all nodes. */
-@NullMarked
+@org.jspecify.annotations.NullMarked
 package dev.waggle.cli.volume;
-
-import org.jspecify.annotations.NullMarked;

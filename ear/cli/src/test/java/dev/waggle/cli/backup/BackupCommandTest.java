@@ -39,9 +39,9 @@ class BackupCommandTest {
   @TempDir Path dir;
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
-  private BackupCommand command() throws IOException {
+  private Backups command() throws IOException {
     Path secret = Files.writeString(dir.resolve("secret"), SECRET + "\r\nmore\n");
-    return new BackupCommand(
+    return new Backups(
         new NodeSocket(dir.resolve("s")),
         new Passphrase(Optional.of(secret.toString())),
         new PrintStream(printed, true, UTF_8));
@@ -190,7 +190,7 @@ class BackupCommandTest {
   void a_truncated_file_is_refused_before_the_node_is_asked() throws IOException {
     Path file = Files.write(dir.resolve("backup"), Arrays.copyOf(backup(100), 120));
 
-    assertThatThrownBy(() -> command().restore(file, name -> Optional.empty()))
+    assertThatThrownBy(() -> command().restore(file, false, new RestoreCommand()::request))
         .hasMessageContaining("truncated");
   }
 }

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,13 +20,13 @@ class ConnectionTest {
   @TempDir Path home;
 
   private Connection connection(String host, String context) {
-    return Connection.of(
-        new Caller(
-            home,
-            Map.of("HOME", home.toString(), "DOCKER_HOST", host, "DOCKER_CONTEXT", context),
-            home,
-            home + "/docker"),
-        Optional.empty());
+    return new Target()
+        .likeDocker(
+            new Caller(
+                home,
+                Map.of("HOME", home.toString(), "DOCKER_HOST", host, "DOCKER_CONTEXT", context),
+                home,
+                home + "/docker"));
   }
 
   private Connection through(String script) throws IOException {

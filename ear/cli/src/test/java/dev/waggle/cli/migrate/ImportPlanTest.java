@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.waggle.cli.command.Failure;
 import dev.waggle.cli.migrate.Step.Action;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.object.Node;
@@ -348,23 +349,23 @@ class ImportPlanTest {
     return Recorded.docker(28, text -> text.replace(from, to));
   }
 
-  private List<Step> plan() throws Failure {
+  private List<Step> plan() {
     return plan(here(docker, List.of()));
   }
 
-  private List<Step> plan(Inventory here) throws Failure {
+  private List<Step> plan(Inventory here) {
     return new ImportPlan(docker, false, false).steps(here);
   }
 
-  private ServiceSpec spec(String name) throws Failure {
+  private ServiceSpec spec(String name) {
     return step(plan(), name).service().orElseThrow();
   }
 
-  private Service created(String name) throws Failure {
+  private Service created(String name) {
     return docker.service(name).orElseThrow().withSpec(spec(name));
   }
 
-  private Step start(List<Node> nodes, String name) throws Failure {
+  private Step start(List<Node> nodes, String name) {
     return step(StartPlan.of(here(docker, nodes, created(name)), List.of(name)), name);
   }
 

@@ -157,12 +157,12 @@ class NodePinsTest {
     docker = Recorded.docker(28, text -> text.replaceAll("(?<!==)" + id, "2".repeat(25)));
   }
 
-  private Service created() throws Failure {
+  private Service created() {
     ServiceSpec spec = step("pinned", List.of()).service().orElseThrow();
     return docker.service("pinned").orElseThrow().withSpec(spec);
   }
 
-  private Step step(String name, List<Node> nodes, Service... services) throws Failure {
+  private Step step(String name, List<Node> nodes, Service... services) {
     return new ImportPlan(docker, false, false)
         .steps(here(docker, nodes, services)).stream()
             .filter(step -> step.subject().name().equals(name))

@@ -1,5 +1,6 @@
 package dev.waggle.cli.migrate;
 
+import dev.waggle.cli.command.Failure;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.api.NetworkInspect;
 import dev.waggle.model.id.NodeId;

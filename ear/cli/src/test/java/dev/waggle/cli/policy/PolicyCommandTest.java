@@ -1,12 +1,9 @@
 package dev.waggle.cli.policy;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.Typed;
 import dev.waggle.testing.FakeNode;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,42 +23,20 @@ class PolicyCommandTest {
   @TempDir Path directory;
   private final List<String> requests = new CopyOnWriteArrayList<>();
 
-  private record Ended(int status, String out, String err) {
-    void failed(int expected, String... parts) {
-      assertThat(err.lines()).singleElement().asString().contains(parts);
-      assertThat(out).isEmpty();
-      assertThat(status).isEqualTo(expected);
-    }
-  }
-
   private static String ok(String json) {
     return FakeNode.json(200, json.replace('\'', '"'));
   }
 
-  private Ended waggle(String line, String... answers) {
+  private Typed waggle(String line, String... answers) {
     try (FakeNode node =
         new FakeNode(
-            directory.resolve("s"),
+            directory.resolve("waggle.sock"),
             request -> {
               requests.add(request);
               return answers[Math.min(requests.size(), answers.length) - 1];
             })) {
-      return run(node.socket(), line);
+      return Typed.run(node.socket().getParent(), line);
     }
-  }
-
-  private static Ended run(Path socket, String line) {
-    List<String> words = List.of(line.split(" "));
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ByteArrayOutputStream err = new ByteArrayOutputStream();
-    int status =
-        PolicyCommand.run(
-            socket,
-            words.get(0),
-            words.subList(1, words.size()),
-            new PrintStream(out, true, UTF_8),
-            new PrintStream(err, true, UTF_8));
-    return new Ended(status, out.toString(UTF_8), err.toString(UTF_8));
   }
 
   @ParameterizedTest
@@ -71,7 +46,7 @@ class PolicyCommandTest {
         "Rebalance=true Cleanup=ON CleanupAfter=2d Grace=1m30s"
       })
   void all_changes_are_one_request(String words) {
-    Ended ended = waggle("settings " + words, BEFORE, ok(CHANGED));
+    Typed ended = waggle("settings " + words, BEFORE, ok(CHANGED));
 
     assertThat(requests)
         .hasSize(2)
@@ -92,7 +67,7 @@ class PolicyCommandTest {
 
   @ParameterizedTest
   @CsvSource({"7d, 7d", "1d12h, 36h", "1.5h, 90m", "5.5s, 5500ms"})
-  void a_duration_is_shown_as_it_can_be_typed(String typed, String shown) throws Failure {
+  void a_duration_is_shown_as_it_can_be_typed(String typed, String shown) {
     assertThat(Setting.show(Setting.GRACE.parse(typed))).isEqualTo(shown);
   }
 
@@ -105,7 +80,7 @@ class PolicyCommandTest {
     "settings rebalance=auto, on or off",
     "settings balance=on, there are rebalance",
     "settings grace=9s Grace=8s, twice",
-    "explain ../nodes, not a name",
+    "explain ../nodes, needs a name",
   })
   void bad_input_sends_nothing(String line, String said) {
     waggle(line, BEFORE).failed(2, said);
@@ -145,7 +120,7 @@ class PolicyCommandTest {
 
   @Test
   void a_node_that_does_not_run_is_one_line() {
-    run(directory.resolve("none"), "settings").failed(1, "start the node");
+    Typed.run(directory.resolve("none"), "settings").failed(1, "start the node");
   }
 
   @Test

@@ -2,7 +2,9 @@ package dev.waggle.cli.stack;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.waggle.cli.Waggle;
 import dev.waggle.cli.command.Caller;
+import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
 import dev.waggle.json.EngineJson;
 import dev.waggle.model.stack.DeployRequest;
@@ -74,16 +76,22 @@ final class Session {
     bodies.clear();
     try (FakeNode node = new FakeNode(home.resolve("waggle.sock"), this::serve)) {
       int exit =
-          StackCommand.run(
-              List.of(line.split(" ")),
-              new Caller(project, environment, home, home + "/docker"),
-              new Terminal(
-                  new ByteArrayInputStream(input.getBytes(UTF_8)),
-                  new PrintStream(printed, true, UTF_8),
-                  new PrintStream(said, true, UTF_8),
-                  onTerminal,
-                  onTerminal),
-              new Patience(Duration.ofMillis(1), shortestRequest));
+          Waggle.run(
+              new Invocation(
+                  Map.of(),
+                  List.of(("stack " + line).split(" ")),
+                  new Caller(project, environment, home, home + "/docker"),
+                  new Terminal(
+                      new ByteArrayInputStream(input.getBytes(UTF_8)),
+                      new PrintStream(printed, true, UTF_8),
+                      new PrintStream(said, true, UTF_8),
+                      onTerminal,
+                      onTerminal)),
+              command -> {
+                ((StackCommand) command).patience =
+                    new Patience(Duration.ofMillis(1), shortestRequest);
+                return command;
+              });
       out = printed.toString(UTF_8);
       err = said.toString(UTF_8);
       Files.delete(node.socket());

@@ -7,6 +7,7 @@ import static dev.waggle.cli.stack.Session.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.Waggle;
 import dev.waggle.model.stack.DeployRequest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,7 +159,7 @@ class StackCommandTest {
   @Test
   void a_real_process_reads_pipes_and_prints_accents() throws Exception {
     String script =
-        "exec \"$@\" -- config -c - --env-file <(printf 'A=caf\\303\\251') <<<'services: {a: {image: a, user: $A}}'";
+        "exec \"$@\" -- stack config -c - --env-file <(printf 'A=caf\\303\\251') <<<'services: {a: {image: a, user: $A}}'";
     Process process =
         new ProcessBuilder(
                 "bash",
@@ -168,7 +169,7 @@ class StackCommandTest {
                 System.getProperty("java.home") + "/bin/java",
                 "-cp",
                 System.getProperty("java.class.path"),
-                StackCommand.class.getName())
+                Waggle.class.getName())
             .redirectErrorStream(true)
             .start();
 
@@ -231,7 +232,7 @@ class StackCommandTest {
   @ParameterizedTest
   @CsvSource({
     "ps shop, docker stack ps",
-    "apply, one of config",
+    "apply, waggle help stack",
     "deploy --with-registry-auth, dev.waggle.registry",
     "deploy --timeout 5, like 90s",
     "deploy -c, needs a value",
@@ -240,9 +241,9 @@ class StackCommandTest {
     "deploy a b, unexpected",
     "deploy --dialect x, compose|docker",
     "deploy -d --rollback-on-failure, leave out --detach",
-    "history ../x, not a stack",
+    "history ../x, needs a name",
     "rollback, needs a name",
-    "rollback shop last, not a revision"
+    "rollback shop last, needs a revision"
   })
   void wrong_usage_says_what_to_do(String line, String advice) {
     assertThat(user.type(line)).isEqualTo(2);

@@ -3,6 +3,7 @@ package dev.waggle.cli.top;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.waggle.cli.Waggle;
 import dev.waggle.cli.command.Caller;
 import dev.waggle.cli.command.Invocation;
 import dev.waggle.cli.command.Terminal;
@@ -91,17 +92,17 @@ class TopCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--sort mem, memory or name",
+    "--sort mem, cpu|memory|name",
     "--limit 501, 1 to 500",
     "--limit 0, 1 to 500",
-    "--node, needs a value",
-    "--node --json, needs a value",
-    "web db, only one service",
-    "'--node a,b', only one node",
+    "--node, needs one node",
+    "--node --json, needs one node",
+    "web db, unexpected argument: db",
+    "'--node a,b', needs one node",
     "--watch=2, takes no value",
     "--format json, use --json",
-    "-a, no option -a",
-    "'', is empty"
+    "-a, unknown option: -a",
+    "'', needs one service"
   })
   void wrong_usage_asks_nobody(String words, String said) {
     assertThat(type(words, EMPTY)).isEqualTo(2);
@@ -166,7 +167,10 @@ class TopCommandTest {
             })) {
       Caller caller =
           new Caller(
-              home, Map.of("DOCKER_HOST", "unix://" + node.socket()), home, home + "/docker");
+              home,
+              Map.of("TERM", "xterm", "DOCKER_HOST", "unix://" + node.socket()),
+              home,
+              home + "/docker");
       Terminal terminal =
           new Terminal(
               InputStream.nullInputStream(),
@@ -174,9 +178,13 @@ class TopCommandTest {
               new PrintStream(err, true, UTF_8),
               false,
               false);
-      return TopCommand.run(
-          new Invocation(Map.of("screen", screen), List.of(words.split(" ")), caller, terminal),
-          () -> asked.size() < answers.length);
+      return Waggle.run(
+          new Invocation(
+              Map.of("stdout", screen), List.of(("top " + words).split(" ", -1)), caller, terminal),
+          command -> {
+            ((TopCommand) command).again = () -> asked.size() < answers.length;
+            return command;
+          });
     }
   }
 

@@ -1,18 +1,10 @@
 package dev.waggle.cli.volume;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.waggle.cli.command.Caller;
-import dev.waggle.cli.command.Invocation;
-import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.Typed;
 import dev.waggle.testing.FakeNode;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +49,7 @@ class VolumeCommandTest {
   @CsvSource({
     "rm data, docker volume",
     "ls --format yaml, needs json",
-    "ls -q, not take -q",
+    "ls -q, unknown option: -q",
     "ls --data-dir, needs a value"
   })
   void wrong_usage_is_explained(String words, String said) {
@@ -65,19 +57,12 @@ class VolumeCommandTest {
   }
 
   private String type(String words, int status) {
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    PrintStream both = new PrintStream(said, true, UTF_8);
+
     try (FakeNode node =
         new FakeNode(home.resolve("waggle.sock"), request -> FakeNode.json(200, LISTING))) {
-      Invocation typed =
-          new Invocation(
-              Map.of(),
-              List.of(words.split(" ")),
-              new Caller(
-                  home, Map.of("DOCKER_HOST", "unix://" + node.socket()), home, home + "/docker"),
-              new Terminal(InputStream.nullInputStream(), both, both, false, false));
-      assertThat(VolumeCommand.run(typed)).isEqualTo(status);
+      Typed typed = Typed.run(node.socket().getParent(), "volume " + words);
+      assertThat(typed.status()).isEqualTo(status);
+      return typed.out() + typed.err();
     }
-    return said.toString(UTF_8);
   }
 }

@@ -1,0 +1,120 @@
+package dev.waggle.cli;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.command.Subcommand;
+import dev.waggle.model.meta.Spelling;
+import java.lang.reflect.Field;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Parses a command's arguments with picocli, whose own errors would quote secret values. */
+record Parser(CommandSpec model) {
+  Subcommand parse(List<String> words) {
+    model
+        .parser()
+        .expandAtFiles(false)
+        .overwrittenOptionsAllowed(true)
+        .allowOptionsAsOptionParameters(true)
+        .posixClusteredShortOptionsAllowed(false)
+        .unmatchedArgumentsAllowed(true)
+        .endOfOptionsDelimiter("\0"); // none: options count after "--", too
+    ParseResult result;
+    try {
+      result = model.commandLine().parseArgs(words.toArray(String[]::new));
+    } catch (CommandLine.MissingParameterException e) {
+      throw invalid(e.getMissing().get(0));
+    } catch (CommandLine.ParameterException e) {
+      throw e.getArgSpec() == null
+          ? Failure.usage("an option is invalid")
+          : invalid(e.getArgSpec());
+    }
+    if (!result.unmatched().isEmpty()) {
+      throw unexpected(result.unmatched().get(0));
+    }
+    for (ArgSpec argument : result.matchedArgs()) {
+      for (String value : values(argument, words)) {
+        if (argument.isPositional() && value.startsWith("-")) {
+          throw unexpected(value);
+        }
+        if (!value.matches(form(argument).regex())) {
+          throw invalid(argument);
+        }
+      }
+    }
+    return (Subcommand) model.userObject();
+  }
+
+  /** For a flag, picocli does not tell whether the user gave its value. */
+  private static List<String> values(ArgSpec argument, List<String> words) {
+    if (argument instanceof OptionSpec flag && flag.arity().max() == 0) {
+      return words.stream()
+          .map(word -> word.split("=", 2))
+          .filter(parts -> parts.length == 2 && List.of(flag.names()).contains(parts[0]))
+          .map(parts -> parts[1])
+          .toList();
+    }
+    return argument.originalStringValues();
+  }
+
+  private record Form(String regex, String rule) {}
+
+  private Form form(ArgSpec argument) {
+    if (argument.userObject() instanceof Field field && field.isAnnotationPresent(Matches.class)) {
+      Matches form = field.getAnnotation(Matches.class);
+      return new Form(form.regex(), "needs " + form.expected());
+    }
+    boolean flag = argument.arity().max() == 0;
+    // Scripts for "docker stack" have --detach=false.
+    if (flag && !model.name().startsWith("stack ")) {
+      return new Form("(?!)", "takes no value");
+    }
+    String label = flag ? "true|false" : argument.paramLabel();
+    return label.contains("|")
+        ? new Form(label, "needs " + label)
+        : new Form("(?s).+", "needs " + (argument.isOption() ? "a value" : label));
+  }
+
+  private Failure invalid(ArgSpec argument) {
+    String subject = argument instanceof OptionSpec option ? option.longestName() : model.name();
+    return Failure.usage(subject + " " + form(argument).rule());
+  }
+
+  private Failure unexpected(String word) {
+    String name = word.split("=", 2)[0];
+    // There a stray word may be a passphrase.
+    String shown = model.name().matches("backup|restore|rejoin") ? "" : ": " + name;
+    if (!word.startsWith("-")) {
+      String meant = suggestion(model.name() + " " + word, Waggle.below(model.name()));
+      return Failure.usage("unexpected argument" + shown + meant);
+    }
+    String advice =
+        ((Subcommand) model.userObject())
+            .alternatives().entrySet().stream()
+                .filter(row -> name.matches(row.getKey()))
+                .map(row -> "; " + row.getValue())
+                .findAny()
+                .orElseGet(() -> suggestion(name, model.optionsMap().keySet()));
+    return Failure.usage("unknown option" + shown + advice);
+  }
+
+  /** Names the nearest known word, if one is near. */
+  static String suggestion(String typed, Collection<String> known) {
+    if (known.isEmpty() || typed.length() < 3) {
+      return "";
+    }
+    String nearest = Spelling.nearest(typed, known);
+    return known.stream()
+        .filter(word -> word.startsWith(typed))
+        .findFirst()
+        .or(() -> Optional.of(nearest).filter(word -> Spelling.edits(typed, word) <= 2))
+        .map(word -> ". Did you mean " + word + "?")
+        .orElse("");
+  }
+}

@@ -1,0 +1,154 @@
+package dev.waggle.cli;
+
+import dev.waggle.cli.backup.BackupCommand;
+import dev.waggle.cli.backup.RejoinCommand;
+import dev.waggle.cli.backup.RestoreCommand;
+import dev.waggle.cli.client.ClientAddCommand;
+import dev.waggle.cli.client.ClientCommands;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Subcommand;
+import dev.waggle.cli.console.ConsoleCommand;
+import dev.waggle.cli.console.SessionCommands;
+import dev.waggle.cli.doctor.DoctorCommand;
+import dev.waggle.cli.migrate.ImportCommand;
+import dev.waggle.cli.policy.ExplainCommand;
+import dev.waggle.cli.policy.SettingsCommand;
+import dev.waggle.cli.stack.ConfigCommand;
+import dev.waggle.cli.stack.DeployCommand;
+import dev.waggle.cli.stack.ExportCommand;
+import dev.waggle.cli.stack.HistoryCommand;
+import dev.waggle.cli.stack.PlanCommand;
+import dev.waggle.cli.stack.RollbackCommand;
+import dev.waggle.cli.top.TopCommand;
+import dev.waggle.cli.up.UpCommand;
+import dev.waggle.cli.volume.VolumeCommand;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.node.backup.BadBackup;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The main class of the command line. It finds the command, runs it, and reports its failure. */
+public final class Waggle {
+  /** In the order of the help. A run builds picocli's model of only one, to start sooner. */
+  private static final List<Class<? extends Subcommand>> COMMANDS =
+      List.of(
+          UpCommand.class,
+          ScriptCommand.Node.class,
+          ScriptCommand.Prepare.class,
+          ConfigCommand.class,
+          PlanCommand.class,
+          DeployCommand.class,
+          RollbackCommand.class,
+          HistoryCommand.class,
+          ExportCommand.class,
+          TopCommand.class,
+          VolumeCommand.class,
+          ExplainCommand.class,
+          SettingsCommand.class,
+          ConsoleCommand.class,
+          SessionCommands.Ls.class,
+          SessionCommands.End.class,
+          ClientAddCommand.class,
+          ClientCommands.Ls.class,
+          ClientCommands.Revoke.class,
+          DoctorCommand.class,
+          ImportCommand.class,
+          BackupCommand.class,
+          RestoreCommand.class,
+          RejoinCommand.class,
+          ScriptCommand.Clean.class,
+          ScriptCommand.Version.class);
+
+  private static final String DOCKERS =
+      "(service|secret|config|network|swarm|context|system|container|image|plugin)( [a-z-]+)?"
+          + "|ps|logs|exec|run|inspect|info|events|stats|login|volume (create|inspect|rm|prune|update)"
+          + "|node (ls|list|ps|inspect|update|promote|demote|rm|remove)"
+          + "|stack (ls|list|ps|services|rm|remove|down)";
+
+  private Waggle() {}
+
+  public static void main(String[] arguments) {
+    System.exit(run(Invocation.of(arguments), command -> command));
+  }
+
+  /** Returns the exit status. With {@code adapt}, a test changes the parsed command. */
+  public static int run(Invocation call, UnaryOperator<Subcommand> adapt) {
+    List<String> words = call.words();
+    List<String> rest = words.stream().dropWhile(word -> word.matches("help|--help|-h")).toList();
+    boolean help = words.isEmpty() || rest.size() < words.size();
+    Map<String, Class<? extends Subcommand>> commands = commands();
+    String one = rest.isEmpty() ? "" : rest.get(0);
+    String two =
+        rest.size() < 2 ? one : (one + " " + rest.get(1)).replace("volume list", "volume ls");
+    String name = commands.containsKey(two) ? two : one;
+    boolean known = commands.containsKey(name) || !below(name).isEmpty();
+    Failure failure;
+    try {
+      for (String typed : List.of(two, one)) {
+        Failure.require(
+            !typed.matches(DOCKERS),
+            "use \"docker " + typed + "\", with DOCKER_HOST or a context set to a Waggle node");
+      }
+      if (known && (help || rest.contains("--help") || rest.contains("-h"))) {
+        call.terminal().out().print(Help.of(name));
+        return 0;
+      }
+      if (!commands.containsKey(name)) {
+        throw unknown(known ? two : one, known ? below(name) : Help.topics());
+      }
+      List<String> arguments = rest.subList(name.equals(one) ? 1 : 2, rest.size());
+      return adapt.apply(new Parser(model(name)).parse(arguments)).run(call);
+    } catch (Failure e) {
+      failure = e;
+    } catch (MalformedJsonException e) {
+      failure = Failure.of(e);
+    } catch (BadBackup e) {
+      failure = new Failure(String.valueOf(e.getMessage()));
+    } catch (InterruptedException e) {
+      return 0; // the JVM is shutting down, and exits with the signal's status
+    }
+    String see = " (see: waggle help" + (known ? " " + name : "") + ")";
+    call.terminal().say(failure.line() + (failure.status == Failure.USAGE ? see : ""));
+    return failure.status;
+  }
+
+  private static Failure unknown(String typed, List<String> known) {
+    if (!typed.isEmpty() && !below(typed).isEmpty()) {
+      return Failure.usage("use one of: " + String.join(", ", known));
+    }
+    String meant = commands().containsKey("stack " + typed) ? "stack " + typed : typed;
+    return Failure.usage("unknown command: " + typed + Parser.suggestion(meant, known));
+  }
+
+  /** All commands by their names, such as {@code stack deploy}. */
+  public static Map<String, Class<? extends Subcommand>> commands() {
+    Map<String, Class<? extends Subcommand>> named = new LinkedHashMap<>();
+    COMMANDS.forEach(type -> named.put(type.getAnnotation(Command.class).name(), type));
+    return named;
+  }
+
+  /** The names of a group's commands. The empty group has all. */
+  public static List<String> below(String group) {
+    return commands().keySet().stream()
+        .filter(name -> group.isEmpty() || name.startsWith(group + " "))
+        .toList();
+  }
+
+  /** The options, arguments and texts of a command. */
+  public static CommandSpec model(String name) {
+    // No option has these types, and loading them takes time.
+    System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+    System.setProperty("picocli.disable.closures", "true");
+    CommandSpec model = new CommandLine(commands().get(name)).getCommandSpec();
+    if (name.matches("node|doctor")) {
+      ScriptCommand.addNodeOptions(model);
+    }
+    return model;
+  }
+}

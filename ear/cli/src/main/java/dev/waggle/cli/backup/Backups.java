@@ -1,0 +1,156 @@
+package dev.waggle.cli.backup;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.PrivateFile;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.api.BackupPart;
+import dev.waggle.model.api.BackupRequest;
+import dev.waggle.model.api.RestoreReport;
+import dev.waggle.model.api.RestoreRequest;
+import dev.waggle.model.spec.Payload;
+import dev.waggle.node.WholeFile;
+import dev.waggle.node.backup.BackupFile;
+import dev.waggle.node.backup.BackupHeader;
+import dev.waggle.node.backup.BadBackup;
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Writes, checks and restores backup files. */
+record Backups(NodeSocket node, Passphrase passphrase, PrintStream out) {
+  /** As base64 it stays far below the limit of a request. */
+  private static final int PART_BYTES = 1 << 20;
+
+  /** Nothing is deleted until the new backup is complete and on the disk. */
+  void backup(Series series, Instant now, boolean byUnlockKey) {
+    Path file = series.next(now);
+    backup(file, byUnlockKey);
+    for (Path old : series.surplus(file, Backups::isIntact)) {
+      try {
+        Files.deleteIfExists(old);
+      } catch (IOException e) {
+        throw Failure.of("the backup is written, but cannot delete " + old, e);
+      }
+      out.println("Deleted " + old + ".");
+    }
+  }
+
+  private static boolean isIntact(Path file) {
+    try {
+      BackupFile.of(mapped(file));
+      return true;
+    } catch (Failure | BadBackup e) {
+      return false;
+    }
+  }
+
+  /** An earlier backup of that name is replaced only by a complete one that is on the disk. */
+  void backup(Path file, boolean byUnlockKey) {
+    requireReplaceable(file);
+    BackupRequest request =
+        new BackupRequest(byUnlockKey ? Optional.empty() : Optional.of(passphrase.choose()), true);
+    Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
+    try {
+      Path part = PrivateFile.partOf(file);
+      part.toFile().deleteOnExit();
+      try {
+        BackupHeader header = download(request, part);
+        Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+        WholeFile.syncDirectory(directory);
+        out.printf("Backup of %s is in %s (%d bytes).%n", header.takenAt(), file, Files.size(file));
+      } finally {
+        Files.deleteIfExists(part);
+      }
+    } catch (IOException e) {
+      throw Failure.of("cannot write " + file, e);
+    }
+    node.confirmBackup()
+        .ifPresent(
+            why ->
+                out.println(
+                    "The swarm's alerts may not count this backup, so take another: " + why));
+    if (byUnlockKey) {
+      out.println("Keep today's unlock key with it, also after a rotation.");
+    }
+  }
+
+  /** A slip in the name must not destroy another file, such as that of the passphrase. */
+  private static void requireReplaceable(Path file) {
+    if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    if (Files.isDirectory(file)) {
+      throw new Failure(file + " is a directory: name a file, or add --keep N");
+    }
+    if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+        || !BackupHeader.hasMagic(mapped(file))) {
+      throw new Failure(file + " exists and is not a backup: name another file");
+    }
+  }
+
+  private BackupHeader download(BackupRequest request, Path part) throws IOException {
+    try (FileChannel channel = PrivateFile.create(part)) {
+      node.download(Paths.BACKUP, request, Channels.newOutputStream(channel));
+      channel.force(true);
+    }
+    try {
+      return BackupFile.of(mapped(part)).header();
+    } catch (BadBackup e) {
+      throw node.brokenOff();
+    }
+  }
+
+  void check(Path file) throws BadBackup {
+    BackupFile backup = BackupFile.of(mapped(file));
+    backup.check(secret(backup));
+    out.printf("%s is an intact backup of %s.%n", file, backup.header().takenAt());
+  }
+
+  void restore(Path file, boolean rehearse, Function<String, RestoreRequest> request)
+      throws BadBackup {
+    ByteBuffer bytes = mapped(file);
+    BackupFile backup = BackupFile.of(bytes);
+    String secret = secret(backup);
+    while (bytes.hasRemaining()) {
+      int offset = bytes.position();
+      byte[] part = new byte[Math.min(PART_BYTES, bytes.remaining())];
+      bytes.get(part);
+      node.post(
+          Paths.RESTORE_PARTS,
+          new BackupPart(bytes.limit(), offset, Optional.of(Payload.owning(part))));
+    }
+    byte[] answer = node.post(rehearse ? Paths.REHEARSE : Paths.RESTORE, request.apply(secret));
+    RestoreReport report = EngineJson.api().fromJson(answer, RestoreReport.class);
+    Instant takenAt = backup.header().takenAt();
+    out.print(
+        rehearse ? RestoreText.ofRehearsal(report, takenAt) : RestoreText.of(report, takenAt));
+  }
+
+  private String secret(BackupFile backup) {
+    return passphrase.read(backup.header().byUnlockKey() ? "Unlock key" : "Passphrase");
+  }
+
+  /** A backup may be larger than the heap. */
+  private static ByteBuffer mapped(Path file) {
+    if (Files.exists(file) && !Files.isRegularFile(file)) {
+      throw new Failure(file + " is not a regular file: name the backup");
+    }
+    try (FileChannel channel = FileChannel.open(file)) {
+      return channel.map(
+          FileChannel.MapMode.READ_ONLY, 0, Math.min(channel.size(), Integer.MAX_VALUE));
+    } catch (IOException e) {
+      throw Failure.of("cannot read " + file, e);
+    }
+  }
+}

@@ -1,0 +1,114 @@
+package dev.waggle.cli.client;
+
+import dev.waggle.cli.command.Connection;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Lifetime;
+import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.command.SwarmCommand;
+import dev.waggle.model.api.ClientGrant;
+import dev.waggle.model.api.ClientRequest;
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.security.KeyPair;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "client add")
+public final class ClientAddCommand extends SwarmCommand {
+
+  /** A host with a port, or an IPv6 address in brackets with or without one. */
+  private static final Pattern WITH_PORT = Pattern.compile("(?:\\[(.+)]|([^:]+))(:\\d{1,5})?");
+
+  @Parameters(index = "0", paramLabel = "NAME")
+  @Matches(regex = ClientCommands.NAME, expected = "a name, like anna or ci-1")
+  String name = "";
+
+  @Option(names = "--for", paramLabel = "DURATION")
+  @Matches(regex = Lifetime.FORM, expected = "a duration, like 12h or 90d")
+  Optional<String> lifetime = Optional.empty();
+
+  @Option(names = "--host", paramLabel = "NAME[:PORT]")
+  List<String> hostLists = new ArrayList<>();
+
+  @Option(names = "--out", paramLabel = "DIR")
+  Optional<String> output = Optional.empty();
+
+  private record Info(Membership swarm) {}
+
+  private record Membership(String nodeID) {}
+
+  @Override
+  public int run(Invocation call) {
+    Connection node = target.local(call);
+    Path directory = Path.of(output.orElse(name));
+    List<String> hosts =
+        Stream.of(String.join(" ", hostLists).split(" ")).filter(host -> !host.isEmpty()).toList();
+    String self = node.get("/info", Info.class).swarm().nodeID();
+    String ifAdded =
+        "if \"waggle client ls\" shows " + name + " as valid, revoke it and add it again";
+    // The key is on the disk first: a directory that cannot be written costs no certificate.
+    try (ClientFiles files = ClientFiles.create(directory)) {
+      KeyPair key = files.newKey();
+      ClientRequest request =
+          new ClientRequest(
+              name,
+              Base64.getEncoder().encodeToString(key.getPublic().getEncoded()),
+              lifetime.map(Lifetime::parse),
+              hosts.stream().map(ClientAddCommand::host).toList(),
+              Optional.of(CertificateRequest.of(key)));
+      ClientGrant grant = node.post(Paths.CLIENTS, request, ClientGrant.class, ifAdded);
+      files.complete(grant);
+      String own = grant.managers().getOrDefault(self, "MANAGER:2377");
+      String address = hosts.isEmpty() ? own : address(hosts.get(0), own);
+      printSteps(call.terminal().out(), directory, grant, address);
+      return 0;
+    } catch (IOException e) {
+      throw new Failure("cannot write to " + directory + ": " + e.getMessage() + "; " + ifAdded);
+    }
+  }
+
+  private static String host(String given) {
+    Matcher parts = WITH_PORT.matcher(given);
+    return parts.matches() ? Objects.requireNonNullElse(parts.group(1), parts.group(2)) : given;
+  }
+
+  /** Adds this manager's port to a host that has none. */
+  static String address(String given, String own) {
+    String port = own.substring(own.lastIndexOf(':'));
+    Matcher parts = WITH_PORT.matcher(given);
+    if (!parts.matches()) {
+      return "[" + given + "]" + port;
+    }
+    return parts.group(3) == null ? given + port : given;
+  }
+
+  private void printSteps(PrintStream out, Path directory, ClientGrant grant, String address) {
+    out.printf(
+        """
+        Client %1$s is valid until %2$s. Anyone with its key has root access to all nodes.
+        Move the directory %3$s to the client's machine, and run inside it:
+
+            docker context create waggle-%1$s --docker "host=tcp://%4$s,ca=ca.pem,cert=cert.pem,key=key.pem"
+            docker context use waggle-%1$s
+
+        For docker-py, Ansible and Terraform:
+
+            export DOCKER_HOST="tcp://%4$s" DOCKER_TLS_VERIFY=1 DOCKER_CERT_PATH="$PWD"
+
+        Every manager accepts the certificate: %5$s
+        """,
+        name, grant.expiresAt(), directory, address, String.join(" ", grant.managers().values()));
+  }
+}

@@ -1,0 +1,134 @@
+package dev.waggle.cli.command;
+
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** Finds the swarm, for all commands. It connects only at the first request. */
+public final class Target {
+  static final Path SYSTEM_DIRECTORY = Path.of("/var/lib/waggle");
+  private static final String SOCKET = "waggle.sock";
+
+  @Option(names = "--data-dir", paramLabel = "DIR")
+  Optional<String> dataDirectory = Optional.empty();
+
+  private record DockerConfig(String currentContext) {}
+
+  /** The swarm that {@code docker} would reach, else this machine's node. */
+  public Connection likeDocker(Caller caller) {
+    if (dataDirectory.isPresent()) {
+      return new Connection.Local(directory(caller).resolve(SOCKET));
+    }
+    Optional<String> host = caller.setting("DOCKER_HOST");
+    if (host.isPresent()) {
+      return hostSocket(caller)
+          .<Connection>map(Connection.Local::new)
+          .orElseGet(() -> new DialStdio(caller, host.get()));
+    }
+    Path socket = (hasLocalNode(caller) ? directory(caller) : SYSTEM_DIRECTORY).resolve(SOCKET);
+    String context = context(caller);
+    // The default context is the engine, which does not know Waggle's swarm.
+    return context.equals("default") && Files.exists(socket)
+        ? new Connection.Local(socket)
+        : new DialStdio(caller, "context " + context);
+  }
+
+  /** This machine's node. Only a machine without one follows DOCKER_HOST or the context. */
+  public Connection localFirst(Invocation call) {
+    Caller caller = call.caller();
+    boolean remote =
+        !hasLocalNode(caller)
+            && (caller.setting("DOCKER_HOST").isPresent() || !context(caller).equals("default"));
+    return remote ? likeDocker(caller) : local(call);
+  }
+
+  /** This machine's node, which must run. */
+  public Connection.Local local(Invocation call) {
+    Path socket = localSocket(call);
+    if (!Files.exists(socket)) {
+      throw new Failure(
+          "no API socket in %s: start the node and run this on a manager as its user, or set --data-dir"
+              .formatted(socket.getParent()));
+    }
+    return new Connection.Local(socket);
+  }
+
+  /** The socket of this machine's node. Says so if DOCKER_HOST names something else. */
+  public Path localSocket(Invocation call) {
+    Caller caller = call.caller();
+    Path socket = directory(caller).resolve(SOCKET);
+    boolean differs =
+        caller.setting("DOCKER_HOST").isPresent()
+            && !hostSocket(caller).map(Target::real).equals(Optional.of(real(socket)));
+    if (differs && dataDirectory.isEmpty() && Files.exists(socket)) {
+      call.terminal()
+          .say("using this machine's node in " + socket.getParent() + ", not DOCKER_HOST");
+    }
+    return socket;
+  }
+
+  /** The directory of a node that may not run. A user without their own means the machine's. */
+  public Path localDirectory(Invocation call) {
+    Caller caller = call.caller();
+    boolean system =
+        named(caller).isEmpty()
+            && !Files.exists(caller.nodeDirectory())
+            && Files.isDirectory(SYSTEM_DIRECTORY);
+    return real(system ? SYSTEM_DIRECTORY : localSocket(call).resolveSibling(""));
+  }
+
+  private boolean hasLocalNode(Caller caller) {
+    return named(caller).isPresent() || Files.exists(caller.nodeDirectory().resolve(SOCKET));
+  }
+
+  private Path directory(Caller caller) {
+    return named(caller).orElse(caller.nodeDirectory());
+  }
+
+  private Optional<Path> named(Caller caller) {
+    return dataDirectory
+        .or(() -> caller.setting("WAGGLE_DATA_DIR"))
+        .map(Path::of)
+        .or(() -> hostSocket(caller).filter(path -> path.endsWith(SOCKET)).map(Path::getParent));
+  }
+
+  private static Optional<Path> hostSocket(Caller caller) {
+    return caller
+        .setting("DOCKER_HOST")
+        .filter(host -> host.matches("unix://.+"))
+        .map(host -> Path.of(host.substring("unix://".length())));
+  }
+
+  /** Resolves symbolic links, if the file exists. */
+  public static Path real(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException e) {
+      return path;
+    }
+  }
+
+  private static String context(Caller caller) {
+    return caller.setting("DOCKER_CONTEXT").orElseGet(() -> currentContext(caller));
+  }
+
+  private static String currentContext(Caller caller) {
+    String home = caller.setting("HOME").orElse(System.getProperty("user.home"));
+    Path file = Path.of(caller.setting("DOCKER_CONFIG").orElse(home + "/.docker"), "config.json");
+    try {
+      String name =
+          Files.exists(file)
+              ? EngineJson.api()
+                  .fromJson(Files.readAllBytes(file), DockerConfig.class)
+                  .currentContext()
+              : "";
+      return name.isEmpty() ? "default" : name;
+    } catch (IOException | MalformedJsonException e) {
+      return "of " + file; // docker decides: a guess could deploy to the wrong swarm
+    }
+  }
+}

@@ -1,0 +1,3 @@
+/** {@code waggle console}: links and sessions of the web console. */
+@org.jspecify.annotations.NullMarked
+package dev.waggle.cli.console;

@@ -1,0 +1,50 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.compose.Loaded;
+import dev.waggle.model.stack.Dialect;
+import dev.waggle.model.stack.Note;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that say which Compose files to read, and how. */
+class ComposeOptions {
+  @Parameters(arity = "0..1", paramLabel = "NAME")
+  @Matches(regex = StackCommand.NAME, expected = "a stack's name, like shop; a file follows -c")
+  Optional<String> name = Optional.empty();
+
+  @Option(
+      names = {"-c", "-f", "--file", "--compose-file"},
+      paramLabel = "FILE")
+  List<String> files = new ArrayList<>();
+
+  @Option(names = "--env-file", paramLabel = "FILE")
+  List<String> envFiles = new ArrayList<>();
+
+  @Option(names = "--profile", paramLabel = "NAME")
+  List<String> profiles = new ArrayList<>();
+
+  @Option(names = "--dialect", paramLabel = "compose|docker")
+  Optional<String> dialect = Optional.empty();
+
+  @Option(names = "--strict")
+  boolean strict;
+
+  Dialect dialectOr(Dialect otherwise) {
+    return dialect.flatMap(Dialect::fromApi).orElse(otherwise);
+  }
+
+  List<Note> notes(Loaded loaded) {
+    return loaded.notes().stream().map(note -> strict ? note.strict() : note).toList();
+  }
+
+  /** Prints the loader's notes, and fails if one is an error. */
+  void report(Loaded loaded, Terminal terminal) {
+    terminal.say(notes(loaded));
+    StackApi.requireNoError(notes(loaded));
+  }
+}

@@ -1,0 +1,26 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(name = "stack deploy")
+public final class DeployCommand extends StackCommand.Timed {
+  @Mixin final PlanOptions options = new PlanOptions();
+  @Mixin final RolloutOptions rollout = new RolloutOptions();
+
+  @Option(names = "--rollback-on-failure")
+  boolean rollbackOnFailure;
+
+  @Override
+  int run(Invocation call, StackApi api) {
+    Failure.require(
+        !(rollout.detach && rollbackOnFailure),
+        "--rollback-on-failure must follow the rollout: leave out --detach");
+    PlanOptions.Request request = options.load(call, api);
+    return new Deployment(request.stack(), rollout, api, call.terminal())
+        .deploy(request.body().withMessage(rollout.message), rollbackOnFailure);
+  }
+}

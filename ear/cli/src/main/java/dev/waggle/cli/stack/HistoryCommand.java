@@ -1,0 +1,40 @@
+package dev.waggle.cli.stack;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Matches;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.json.EngineJson;
+import dev.waggle.model.stack.RevisionSummary;
+import dev.waggle.model.stack.StackStatus;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "stack history")
+public final class HistoryCommand extends StackCommand {
+
+  @Parameters(index = "0", paramLabel = "NAME")
+  @Matches(regex = NAME, expected = "a name from \"docker stack ls\"")
+  String stack = "";
+
+  @Option(names = "--format", paramLabel = "text|json")
+  String format = "";
+
+  @Override
+  int run(Invocation call, StackApi api) {
+    Terminal terminal = call.terminal();
+    String json = api.get(stack, "revisions");
+    if (format.equals("json")) {
+      terminal.printDocument(json);
+    } else {
+      terminal.printPlan(
+          HistoryText.of(
+              EngineJson.api().listFromJson(json.getBytes(UTF_8), RevisionSummary.class),
+              api.status(stack).map(StackStatus::drift).orElse(List.of())));
+    }
+    return Exit.DONE;
+  }
+}

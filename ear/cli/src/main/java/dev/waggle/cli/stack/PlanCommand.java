@@ -1,0 +1,34 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Terminal;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(name = "stack plan")
+public final class PlanCommand extends StackCommand.Timed {
+  @Mixin final PlanOptions options = new PlanOptions();
+
+  @Option(names = "--format", paramLabel = "text|json")
+  String format = "";
+
+  @Option(names = "--exit-code")
+  boolean exitCode;
+
+  @Override
+  int run(Invocation call, StackApi api) {
+    Terminal terminal = call.terminal();
+    PlanOptions.Request request = options.load(call, api);
+    String json = api.plan(request.stack(), "plan", request.body());
+    PlanAnswer plan = PlanAnswer.of(json);
+    terminal.say(plan.stack().notes());
+    if (format.equals("json")) {
+      terminal.printDocument(json);
+    } else {
+      terminal.printPlan(plan.lines());
+      terminal.print("Check: " + plan.stack().check());
+    }
+    return plan.hasChanges() && exitCode ? Exit.CHANGES : Exit.DONE;
+  }
+}

@@ -1,0 +1,55 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.compose.Loaded;
+import dev.waggle.model.stack.DeployRequest;
+import dev.waggle.model.stack.Dialect;
+import java.util.Locale;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options of both plan and deploy, and the request that follows from them. */
+final class PlanOptions extends ComposeOptions {
+  @Option(names = "--prune")
+  boolean prune;
+
+  @Option(names = "--resolve-image", paramLabel = "always|changed|never")
+  Optional<String> resolveImage = Optional.empty();
+
+  @Option(names = "--rules", paramLabel = "1|2")
+  Optional<String> rules = Optional.empty();
+
+  record Request(String stack, DeployRequest body) {}
+
+  Request load(Invocation call, StackApi api) {
+    Terminal terminal = call.terminal();
+    Project project = new Project(this, call.caller(), terminal.in());
+    String stack = name.orElseGet(() -> nameOf(project, terminal));
+    Dialect chosen = dialectOr(api.dialect(stack));
+    Loaded loaded = project.load(Optional.of(stack), chosen);
+    if (loaded.isRefused()) {
+      report(loaded, terminal); // otherwise the plan has these notes
+    }
+    project.outside().forEach(file -> terminal.say("sending from outside the project: " + file));
+    Optional<String> resolve = resolveImage.map(word -> word.toUpperCase(Locale.ROOT));
+    return new Request(
+        stack,
+        DeployRequest.of(project.touched())
+            .withDialect(Optional.of(chosen))
+            .withRules(rules.map(Integer::valueOf))
+            .withPrune(prune)
+            .withStrict(strict)
+            .withResolveImage(resolve.map(DeployRequest.ResolveImage::valueOf)));
+  }
+
+  private String nameOf(Project project, Terminal terminal) {
+    Loaded loaded = project.load(Optional.empty(), dialectOr(Dialect.COMPOSE));
+    if (!loaded.name().matches(StackCommand.SAFE)) {
+      report(loaded, terminal);
+      throw Failure.usage("give the stack a name, like shop");
+    }
+    return loaded.name();
+  }
+}

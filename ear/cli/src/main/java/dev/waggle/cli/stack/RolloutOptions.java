@@ -1,0 +1,26 @@
+package dev.waggle.cli.stack;
+
+import dev.waggle.cli.command.Matches;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options of both deploy and rollback. */
+final class RolloutOptions {
+  @Option(names = "--check", paramLabel = "CHECK")
+  Optional<String> check = Optional.empty();
+
+  @Option(
+      names = {"-m", "--message"},
+      paramLabel = "TEXT")
+  @Matches(regex = "(?s).*", expected = "a value")
+  String message = "";
+
+  @Option(names = {"-y", "--yes"})
+  boolean yes;
+
+  @Option(names = {"-q", "--quiet"})
+  boolean quiet;
+
+  @Option(names = {"-d", "--detach"})
+  boolean detach;
+}

@@ -1,0 +1,77 @@
+package dev.waggle.cli.up;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The commands that {@code up} offers: only those that work as printed, on this swarm. */
+final class NextSteps {
+
+  static final String SERVICE = "web";
+
+  private static final int FIRST_PORT = 8080;
+  private static final int PORTS = 100;
+
+  private NextSteps() {}
+
+  static List<String> basics(Path socket) {
+    String host = "unix://" + socket;
+    return List.of(
+        "export DOCKER_HOST=" + quoted(host),
+        "docker node ls",
+        "docker service ls",
+        "docker service scale " + SwarmSetup.SERVICE + "=10",
+        "docker service logs --tail 1 " + SwarmSetup.SERVICE);
+  }
+
+  /**
+   * The example stack, if the manual is there: in a checkout, an archive or the package.
+   *
+   * @param script where {@code bin/waggle} is
+   * @param from the reader's directory
+   */
+  static Optional<String> example(String typed, Path script, Path from) {
+    return Stream.of("..", "../share/doc/waggle", "../../doc/waggle")
+        .map(
+            manual ->
+                script.resolveSibling(manual).resolve("docs/example/compose.yaml").normalize())
+        .filter(Files::isRegularFile)
+        .findFirst()
+        .map(
+            file -> {
+              boolean found = typed.equals("waggle") || from.resolve(typed).equals(script);
+              Path shown = file.startsWith(from) ? from.relativize(file) : file;
+              return (found ? typed : quoted(script.toString()))
+                  + " stack deploy -c "
+                  + quoted(shown.toString());
+            });
+  }
+
+  /** The text as one word of a shell. */
+  static String quoted(String text) {
+    return text.matches("[\\w./:@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
+  }
+
+  /** Commands that create the user's first service. A plain process needs a command. */
+  static List<String> ownService(boolean containers, IntPredicate free) {
+    String create = "docker service create --name " + SERVICE;
+    if (!containers) {
+      return List.of(create + " alpine sleep 3600");
+    }
+    List<String> lines = new ArrayList<>();
+    IntStream.range(FIRST_PORT, FIRST_PORT + PORTS)
+        .filter(free)
+        .findFirst()
+        .ifPresent(
+            port -> {
+              lines.add(create + " --publish " + port + ":80 nginx");
+              lines.add("curl localhost:" + port);
+            });
+    return lines;
+  }
+}

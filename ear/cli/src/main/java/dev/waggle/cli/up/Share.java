@@ -1,0 +1,61 @@
+package dev.waggle.cli.up;
+
+import dev.waggle.cli.command.DockerClient;
+import dev.waggle.json.MalformedJsonException;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Divides a machine's CPUs and memory among its nodes. */
+final class Share {
+  private static final Path MEMINFO = Path.of("/proc/meminfo");
+
+  private Share() {}
+
+  record Capacity(long ncpu, long memTotal) {}
+
+  /** What the engine has; if it does not answer, what this machine has. */
+  static Capacity of(DockerClient engine) {
+    try {
+      return engine.get("/info", Capacity.class);
+    } catch (IOException | MalformedJsonException e) {
+      return ofThisMachine();
+    }
+  }
+
+  /** What this machine has, for tasks that are its processes. */
+  static Capacity ofThisMachine() {
+    return new Capacity(Runtime.getRuntime().availableProcessors(), memory());
+  }
+
+  /** The options for one of several nodes. A single node needs none. */
+  static List<String> options(Capacity whole, int nodes) {
+    List<String> options = new ArrayList<>();
+    if (nodes > 1 && whole.ncpu() > 0) {
+      BigDecimal cpus =
+          BigDecimal.valueOf(whole.ncpu()).divide(BigDecimal.valueOf(nodes), 3, RoundingMode.DOWN);
+      options.addAll(List.of("--cpus", cpus.stripTrailingZeros().toPlainString()));
+    }
+    if (nodes > 1 && whole.memTotal() > nodes) {
+      options.addAll(List.of("--memory", Long.toString(whole.memTotal() / nodes)));
+    }
+    return options;
+  }
+
+  private static long memory() {
+    try {
+      return Files.readAllLines(MEMINFO).stream()
+          .filter(line -> line.startsWith("MemTotal:"))
+          .map(line -> line.replaceAll("\\D", ""))
+          .mapToLong(kilobytes -> Long.parseLong(kilobytes) * 1024)
+          .findFirst()
+          .orElse(0);
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+}

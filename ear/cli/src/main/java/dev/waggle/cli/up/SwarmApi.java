@@ -1,0 +1,164 @@
+package dev.waggle.cli.up;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.json.EngineJson;
+import dev.waggle.json.MalformedJsonException;
+import dev.waggle.model.api.LinkGrant;
+import dev.waggle.model.api.LinkRequest;
+import dev.waggle.model.object.JoinTokens;
+import dev.waggle.protocol.Paths;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The Docker API of one node, over its local socket. */
+final class SwarmApi {
+  private static final Duration QUICK = Duration.ofSeconds(10);
+
+  /** Longer than the 20 s that a join waits for the managers. */
+  private static final Duration MEMBERSHIP = Duration.ofSeconds(60);
+
+  private final Path socket;
+  private final DockerClient quick;
+  private final DockerClient patient;
+
+  SwarmApi(Path socket) {
+    this.socket = socket;
+    this.quick = new DockerClient(socket, QUICK);
+    this.patient = new DockerClient(socket, MEMBERSHIP);
+  }
+
+  record Membership(String localNodeState, String error) {}
+
+  /** The status of a task or a node. */
+  record Progress(Status status) {}
+
+  record Status(String state, String err) {}
+
+  private record Info(Membership swarm) {}
+
+  private record Swarm(JoinTokens joinTokens) {}
+
+  private record Listed(Named spec) {}
+
+  private record Named(String name, Optional<Mode> mode) {}
+
+  private record Mode(Optional<Replicated> replicated) {}
+
+  private record Replicated(Optional<Long> replicas) {}
+
+  Path socket() {
+    return socket;
+  }
+
+  boolean answers() {
+    return quick.answersPing();
+  }
+
+  Membership membership() {
+    return read("/info", Info.class).swarm();
+  }
+
+  /** Makes a swarm with this node as its first manager. */
+  void init(String address) {
+    send("/swarm/init", Map.of("ListenAddr", address, "AdvertiseAddr", address));
+  }
+
+  void join(String address, String remote, String token) {
+    Map<String, Object> body = new LinkedHashMap<>();
+    body.put("ListenAddr", address);
+    body.put("AdvertiseAddr", address);
+    body.put("RemoteAddrs", List.of(remote));
+    body.put("JoinToken", token);
+    send("/swarm/join", body);
+  }
+
+  String managerToken() {
+    return read("/swarm", Swarm.class).joinTokens().manager();
+  }
+
+  /** How many nodes may get tasks, as the leader sees it. */
+  long readyNodes() {
+    return list("/nodes", Progress.class).stream()
+        .filter(node -> node.status().state().equals("ready"))
+        .count();
+  }
+
+  boolean hasService(String name) {
+    return service(name).isPresent();
+  }
+
+  /** Empty if the service is missing or not replicated. */
+  Optional<Long> replicasOf(String name) {
+    return service(name)
+        .flatMap(Named::mode)
+        .flatMap(Mode::replicated)
+        .flatMap(Replicated::replicas);
+  }
+
+  private Optional<Named> service(String name) {
+    return list("/services", Listed.class).stream()
+        .map(Listed::spec)
+        .filter(spec -> spec.name().equals(name))
+        .findFirst();
+  }
+
+  /** Creates a replicated service that runs the command. */
+  void createService(String name, String image, List<String> command, int replicas) {
+    Map<String, ?> task = Map.of("ContainerSpec", Map.of("Image", image, "Args", command));
+    Map<String, ?> mode = Map.of("Replicated", Map.of("Replicas", replicas));
+    send("/services/create", Map.of("Name", name, "TaskTemplate", task, "Mode", mode));
+  }
+
+  void removeService(String name) {
+    call("/services/" + name, quick::delete);
+  }
+
+  List<Progress> tasks() {
+    return list("/tasks", Progress.class);
+  }
+
+  /** The tasks of the service that are to run. */
+  List<Progress> tasksOf(String service) {
+    String filters =
+        EngineJson.api()
+            .toJson(Map.of("service", List.of(service), "desired-state", List.of("running")));
+    return list("/tasks?filters=" + URLEncoder.encode(filters, UTF_8), Progress.class);
+  }
+
+  LinkGrant consoleLink(LinkRequest request) {
+    return call(Paths.CONSOLE_LINKS, path -> patient.post(path, request, LinkGrant.class));
+  }
+
+  private <T> T read(String path, Class<T> type) {
+    return call(path, at -> quick.get(at, type));
+  }
+
+  private <T> List<T> list(String path, Class<T> element) {
+    return call(path, at -> quick.list(at, element));
+  }
+
+  private void send(String path, Map<String, ?> body) {
+    call(path, at -> patient.post(at, body));
+  }
+
+  private <T> T call(String path, DockerClient.Call<T> call) {
+    try {
+      return call.at(path);
+    } catch (DockerClient.ErrorResponse e) {
+      throw new Failure(1, e.getMessage(), e.isTemporary());
+    } catch (IOException e) {
+      throw new Failure(1, "no answer on " + socket + ": " + e.getMessage(), true);
+    } catch (MalformedJsonException e) {
+      throw new Failure("cannot read the answer to " + path + ": " + e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package dev.waggle.cli.up;
+
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.up.SwarmApi.Membership;
+import dev.waggle.cli.up.SwarmApi.Progress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Makes one swarm of running nodes, going on from wherever the last run ended. */
+final class SwarmSetup {
+  static final String SERVICE = "hello";
+  private static final String IMAGE = "alpine";
+  private static final List<String> COMMAND =
+      List.of("sh", "-c", "while :; do date; sleep 1; done");
+
+  /** After this time without progress, the setup continues with the nodes that are ready. */
+  private static final Duration READY = Duration.ofSeconds(30);
+
+  private static final Duration LOCKED_POLL = Duration.ofMillis(500);
+
+  private final List<UpNode> nodes;
+  private final Consumer<String> progress;
+  private final NodeWait waiting;
+
+  SwarmSetup(List<UpNode> nodes, Consumer<String> progress) {
+    this.nodes = List.copyOf(nodes);
+    this.progress = progress;
+    this.waiting = new NodeWait(nodes, progress);
+  }
+
+  /** Waits for a node's first answer. Fails if it exits or makes no progress. */
+  void awaitAnswer(UpNode node) throws InterruptedException {
+    waiting.until(node::missingAnswer);
+  }
+
+  /** Makes all nodes managers of one swarm. */
+  void gather() throws InterruptedException {
+    awaitUnlocked();
+    UpNode first = nodes.get(0);
+    for (UpNode node : nodes) {
+      if (state(node).equals("active")) {
+        first = node;
+        break;
+      }
+    }
+    UpNode founder = first;
+    if (state(founder).equals("inactive")) {
+      waiting.until(() -> enter(founder, () -> init(founder)));
+    }
+    awaitActive(founder);
+    String token = token(founder);
+    for (UpNode node : nodes) {
+      if (state(node).equals("inactive")) {
+        waiting.until(() -> enter(node, () -> join(node, founder, token)));
+      }
+    }
+    for (UpNode node : nodes) {
+      awaitActive(node);
+    }
+  }
+
+  /** Without a limit: it waits for a person, and the nodes would end with this process. */
+  private void awaitUnlocked() throws InterruptedException {
+    List<UpNode> locked = new ArrayList<>();
+    for (UpNode node : nodes) {
+      if (state(node).equals("locked")) {
+        locked.add(node);
+        progress.accept(
+            node.name()
+                + " is locked; run in another terminal: docker -H unix://"
+                + node.api().socket()
+                + " swarm unlock");
+      }
+    }
+    for (UpNode node : locked) {
+      while (state(node).equals("locked")) {
+        Thread.sleep(LOCKED_POLL.toMillis());
+      }
+    }
+  }
+
+  /** A join continues after its request has timed out, so the caller waits for it later. */
+  private String enter(UpNode node, Runnable step) {
+    try {
+      step.run();
+    } catch (Failure e) {
+      if (knownState(node).equals("inactive")) {
+        String reason = node.name() + ": " + e.line() + "; see " + node.console();
+        throw new Failure(1, reason, e.temporary);
+      }
+      progress.accept(node.name() + " is still joining");
+    }
+    return "";
+  }
+
+  private void init(UpNode node) {
+    node.api().init(node.address());
+    progress.accept(node.name() + " created a swarm (docker swarm init)");
+  }
+
+  private void join(UpNode node, UpNode remote, String token) {
+    node.api().join(node.address(), remote.address(), token);
+    progress.accept(node.name() + " joined as a manager (docker swarm join)");
+  }
+
+  /** Waits for a leader: after a restart the managers must find each other first. */
+  private String token(UpNode node) throws InterruptedException {
+    List<String> token = new ArrayList<>();
+    waiting.until(
+        () -> {
+          try {
+            token.add(node.api().managerToken());
+            return "";
+          } catch (Failure e) {
+            return "a leader (" + e.getMessage() + ")";
+          }
+        });
+    return token.get(0);
+  }
+
+  private void awaitActive(UpNode node) throws InterruptedException {
+    waiting.until(
+        () -> {
+          String state = knownState(node);
+          return state.equals("active") ? "" : node.name() + " to become active: it is " + state;
+        });
+  }
+
+  private String state(UpNode node) throws InterruptedException {
+    List<String> state = new ArrayList<>();
+    waiting.until(
+        () -> {
+          state.add(knownState(node));
+          return "";
+        });
+    return state.get(0);
+  }
+
+  private static String knownState(UpNode node) {
+    Membership membership = node.api().membership();
+    if (membership.localNodeState().equals("error")) {
+      throw new Failure(node.name() + ": " + membership.error());
+    }
+
+    return membership.localNodeState();
+  }
+
+  /** Runs the first service, if it is not there, and waits until its tasks run. */
+  void runService() throws InterruptedException {
+    SwarmApi api = nodes.get(0).api();
+    try {
+      await(READY, () -> readyNodes(api));
+      waiting.until(() -> createService(api));
+      await(NodeWait.STILL, () -> runningTasks(api));
+    } catch (Failure e) {
+      throw new Failure("service " + SERVICE + ": " + e.getMessage());
+    }
+  }
+
+  /** Checks first, because an earlier request without an answer may have created it. */
+  private String createService(SwarmApi api) {
+    if (!api.hasService(SERVICE)) {
+      api.createService(SERVICE, IMAGE, COMMAND, nodes.size());
+      progress.accept("created service " + SERVICE);
+    }
+    return "";
+  }
+
+  /** Removes the first service, and waits until its tasks have ended. */
+  void removeService() throws InterruptedException {
+    SwarmApi api = nodes.get(0).api();
+    api.removeService(SERVICE);
+    waiting.until(
+        () -> api.tasks().isEmpty() ? "" : "the tasks of service " + SERVICE + " to stop");
+  }
+
+  private record Count(long there, long wanted, String text) {}
+
+  /** Waits for the wanted count while there is progress, and reports the count reached. */
+  private void await(Duration patience, Supplier<Count> counting) throws InterruptedException {
+    AtomicReference<String> last = new AtomicReference<>("no answer");
+    waiting.tryFor(
+        patience,
+        () -> {
+          Count now = counting.get();
+          last.set(now.text());
+          return now.there() >= now.wanted() ? "" : "the rest (" + now.text() + ")";
+        });
+    progress.accept(last.get());
+  }
+
+  /** So that the first service finds them all. */
+  private Count readyNodes(SwarmApi api) {
+    long ready = api.readyNodes();
+    return new Count(ready, nodes.size(), ready + " of " + nodes.size() + " nodes are ready");
+  }
+
+  /** As many are wanted as the service says now: it may have been scaled since it was made. */
+  private static Count runningTasks(SwarmApi api) {
+    List<Progress> tasks = api.tasksOf(SERVICE);
+    long wanted = api.replicasOf(SERVICE).orElse((long) tasks.size());
+    long running = tasks.stream().filter(task -> task.status().state().equals("running")).count();
+    Optional<String> trouble =
+        tasks.stream().map(task -> task.status().err()).filter(e -> !e.isEmpty()).findFirst();
+    String text = running + " of " + wanted + " tasks of " + SERVICE + " run";
+    return new Count(running, wanted, text + trouble.map(e -> " (" + e + ")").orElse(""));
+  }
+}

@@ -1,0 +1,243 @@
+package dev.waggle.cli.up;
+
+import dev.waggle.cli.command.DockerClient;
+import dev.waggle.cli.command.Failure;
+import dev.waggle.cli.command.Invocation;
+import dev.waggle.cli.command.Terminal;
+import dev.waggle.cli.console.ConsoleCommand;
+import dev.waggle.model.api.LinkGrant;
+import dev.waggle.model.api.LinkRequest;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * A swarm of several managers on this machine, in the foreground: starts the nodes, makes them one
+ * swarm, runs a first service, says how to go on, and stops them all when it is stopped. Run again
+ * it goes on with the same swarm; a node that still runs is left as it is.
+ */
+final class Up {
+  private static final int DEFAULT_NODES = 3;
+  private static final Duration STOP = Duration.ofSeconds(30);
+  private static final Duration STEP = Duration.ofMillis(200);
+
+  private final Path script;
+  private final Terminal terminal;
+  private final boolean prepared;
+  private final String typed;
+  private final Path home;
+  private final String engine;
+  private final Optional<Integer> asked;
+  private final CountDownLatch stopping = new CountDownLatch(1);
+  private volatile List<UpNode> nodes = List.of();
+
+  Up(Invocation call, Optional<Integer> asked) {
+    Map<String, String> settings = call.settings();
+    this.script = call.requireServer();
+    this.terminal = call.terminal();
+    this.typed = settings.getOrDefault("typed", "waggle");
+    this.home = Path.of(settings.getOrDefault("home", "."));
+    this.engine = call.caller().setting("WAGGLE_ENGINE").orElse("unix:///var/run/docker.sock");
+    this.prepared = settings.containsKey("prepared");
+    this.asked = asked;
+  }
+
+  void runUntilStopped() throws InterruptedException {
+    Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
+    try {
+      if (!prepared) { // nodes also start if this fails
+        new ProcessBuilder(script.toString(), "prepare").inheritIO().start().waitFor();
+        requireNotStopping();
+      }
+      run();
+    } catch (IOException e) {
+      throw Failure.of("cannot run " + script, e);
+    } catch (Failure e) {
+      requireNotStopping();
+      throw e;
+    }
+  }
+
+  private void run() throws InterruptedException {
+    UpPlan plan = plan();
+    List<UpNode> planned =
+        IntStream.rangeClosed(1, plan.ports().size())
+            .mapToObj(i -> new UpNode(i, home, plan.ports().get(i - 1)))
+            .toList();
+    nodes = planned;
+    SwarmSetup setup = new SwarmSetup(planned, terminal::say);
+    start(plan, setup);
+    setup.gather();
+    setup.runService();
+    printNextSteps(planned.get(0).api(), plan.runtime().equals("docker"));
+    awaitExits();
+  }
+
+  private UpPlan plan() {
+    Path file = home.resolve("plan.json");
+    Optional<UpPlan> kept = UpPlan.read(file);
+    int known = kept.map(plan -> plan.ports().size()).orElse(0);
+    int wanted = asked.orElse(known > 0 ? known : DEFAULT_NODES);
+    if (wanted < known) {
+      throw new Failure(
+          "a swarm of %s nodes exists in %s: start it with --nodes %1$s, or remove the directory to start over"
+              .formatted(known, home));
+    }
+    UpPlan plan = kept.orElseGet(this::firstPlan).grownTo(wanted, Up::isFree);
+    plan.write(file);
+    return plan;
+  }
+
+  private UpPlan firstPlan() {
+    boolean docker = engineApi().answersPing();
+    terminal.say(
+        docker
+            ? "tasks run as containers on the Docker Engine at " + engine
+            : "no Docker Engine answers at " + engine + ": tasks run as plain processes");
+    return new UpPlan(docker ? "docker" : "process", List.of());
+  }
+
+  private DockerClient engineApi() {
+    return new DockerClient(Path.of(engine.substring("unix://".length())), Duration.ofSeconds(10));
+  }
+
+  private void start(UpPlan plan, SwarmSetup setup) throws InterruptedException {
+    List<String> options = new ArrayList<>(List.of("--runtime", plan.runtime()));
+    boolean docker = plan.runtime().equals("docker");
+    if (docker) {
+      options.addAll(List.of("--engine", engine, "--networks", "local"));
+    }
+    Share.Capacity whole = docker ? Share.of(engineApi()) : Share.ofThisMachine();
+    options.addAll(Share.options(whole, nodes.size()));
+    for (UpNode node : nodes) {
+      if (node.api().answers()) {
+        terminal.say(node.name() + " is already running");
+      } else {
+        node.start(script, options, Map.of());
+      }
+    }
+    for (UpNode node : nodes) {
+      setup.awaitAnswer(node);
+      terminal.say(node.name() + " answers on unix://" + node.api().socket());
+    }
+  }
+
+  /** Whether nobody listens on this port of 127.0.0.1. */
+  static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress("127.0.0.1", port));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private void printNextSteps(SwarmApi api, boolean containers) throws InterruptedException {
+    Path socket = api.socket();
+    String host = "unix://" + socket;
+    if (!containers) {
+      terminal.say(
+          "tasks are plain processes: a service runs its command, not its image. For containers,"
+              + " start a Docker Engine that you may use, remove the services, stop the nodes and"
+              + " delete "
+              + home);
+    }
+    List<String> lines = new ArrayList<>(NextSteps.basics(socket));
+    NextSteps.example(typed, script, Path.of("").toAbsolutePath()).ifPresent(lines::add);
+    if (lacksOwnService(api)) {
+      lines.addAll(NextSteps.ownService(containers, Up::isFree));
+    }
+    System.out.println();
+    lines.forEach(line -> System.out.println("  " + line));
+    System.out.println();
+    try {
+      Process docker =
+          new ProcessBuilder("docker", "--host", host, "service", "ls").inheritIO().start();
+      if (!docker.waitFor(15, TimeUnit.SECONDS)) {
+        docker.destroyForcibly();
+      }
+    } catch (IOException e) {
+      terminal.say(
+          "docker is not on the PATH; try: curl --unix-socket " + socket + " http://x/services");
+    }
+    terminal.say(
+        "Ctrl-C stops the nodes%s, not the tasks; the next %s up resumes this swarm"
+            .formatted(containers ? " and their published ports" : "", typed));
+    printLink(api);
+  }
+
+  /** The link makes its reader root, so it stays out of a log file and the journal. */
+  private void printLink(SwarmApi api) {
+    String command =
+        typed + " console --data-dir " + NextSteps.quoted(String.valueOf(api.socket().getParent()));
+    if (ConsoleCommand.isLog(Path.of("/proc/self/fd/1"))) {
+      terminal.say("this output goes to a log, so it has no link to the console; run: " + command);
+      return;
+    }
+    try {
+      LinkGrant grant =
+          api.consoleLink(
+              new LinkRequest(ConsoleCommand.user(), Optional.empty(), Optional.empty()));
+      grant.warning().ifPresent(terminal::say);
+      terminal.say(
+          "open the console with this link, once, within 10 minutes; for another one run: "
+              + command);
+      System.out.println();
+      System.out.println("  " + grant.link());
+      System.out.println();
+    } catch (Failure e) {
+      terminal.say("no link to the console: " + e.getMessage() + "; try again with: " + command);
+    }
+  }
+
+  private static boolean lacksOwnService(SwarmApi api) {
+    try {
+      return !api.hasService(NextSteps.SERVICE);
+    } catch (Failure e) {
+      return false;
+    }
+  }
+
+  /** Waits until all nodes that were started here have exited, and reports each exit. */
+  private void awaitExits() throws InterruptedException {
+    List<UpNode> living = new ArrayList<>(nodes.stream().filter(UpNode::isOurs).toList());
+    while (!living.isEmpty()) {
+      Thread.sleep(STEP.toMillis());
+      for (UpNode node : List.copyOf(living)) {
+        Optional<Integer> status = node.ended();
+        if (status.isPresent()) {
+          living.remove(node);
+          reportExit(node, status.get());
+        }
+      }
+    }
+  }
+
+  private void reportExit(UpNode node, int status) throws InterruptedException {
+    requireNotStopping();
+    terminal.say(
+        "%s exited with status %s (log: %s); run %s up in another terminal to restart it"
+            .formatted(node.name(), status, node.console(), typed));
+  }
+
+  /** Ctrl-C may reach the nodes first. Their exit is then no failure to report. */
+  private void requireNotStopping() throws InterruptedException {
+    if (stopping.await(1, TimeUnit.SECONDS)) {
+      throw new InterruptedException("stopping");
+    }
+  }
+
+  private void stop() {
+    stopping.countDown();
+    UpNode.stop(nodes, STOP);
+  }
+}
