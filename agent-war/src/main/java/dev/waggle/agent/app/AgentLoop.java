@@ -107,7 +107,7 @@ final class AgentLoop
     this.remark = remark;
     this.remarkUntilMillis = nowMillis() + REMARK_MILLIS;
     this.failed = failed;
-    this.runner = new EngineRunner(ports.engine(), config.nanoCpus());
+    this.runner = new EngineRunner(ports.engine(), ports.engineCalls(), config.nanoCpus());
     this.engine = new EngineLink(ports.engine(), runner, inbox::add, this);
     this.swarm = new SwarmLink(ports.store(), inbox::add, this, new SplittableRandom());
     List<LocalTask> kept = ports.store().tasks();

@@ -20,6 +20,7 @@ import java.util.Optional;
  */
 record AgentPorts(
     Engine engine,
+    EngineCalls engineCalls,
     Dialer dialer,
     LocalTaskStore store,
     NodeDirectory directory,

@@ -69,6 +69,7 @@ public class AgentWiring {
   private static final Logger LOG = System.getLogger(AgentWiring.class.getName());
 
   private final GuardedEngine engine;
+  private final EngineBreaker breaker;
   private final GuardedManagers managers;
   private final AgentCondition condition;
   private Optional<ServerStart> start = Optional.empty();
@@ -81,13 +82,18 @@ public class AgentWiring {
 
   /** For the container's proxy only. */
   AgentWiring() {
-    this(new GuardedEngine(), new GuardedManagers(), new AgentCondition());
+    this(new GuardedEngine(), new EngineBreaker(), new GuardedManagers(), new AgentCondition());
   }
 
   @Inject
-  AgentWiring(GuardedEngine engine, GuardedManagers managers, AgentCondition condition) {
+  AgentWiring(
+      GuardedEngine engine,
+      EngineBreaker breaker,
+      GuardedManagers managers,
+      AgentCondition condition) {
     // Not the beans, whose calls the server would intercept: see Guards.
     this.engine = Hosting.shared() ? new GuardedEngine() : engine;
+    this.breaker = Hosting.shared() ? new EngineBreaker() : breaker;
     this.managers = Hosting.shared() ? new GuardedManagers() : managers;
     this.condition = condition;
   }
@@ -166,6 +172,7 @@ public class AgentWiring {
             config,
             new AgentPorts(
                 guarded(Engine.class, engine),
+                new EngineCalls(guarded(Breaker.class, breaker), Guards::nowMillis),
                 (identity, credentials) -> {
                   NodeTls tls = NodeTls.of(credentials, identity.clusterId());
                   managers.use(HttpManagers.over(tls));

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -62,7 +63,7 @@ final class EngineRunner implements AutoCloseable {
   private final ExecutorService queries = threads("waggle-query", QUERIES_AT_ONCE);
   private final ExecutorService waits = waiting("waggle-wait");
   private final StartLimiter starts;
-  private final Breaker breaker = new Breaker();
+  private final EngineCalls calls;
   private final Map<TaskId, Operation> underWay = new ConcurrentHashMap<>();
   private volatile NodeSupply supply = NodeSupply.NOTHING;
   private volatile DriverValues drivers = new DriverValues(wanted -> SecretValue.NO_LEADER);
@@ -71,16 +72,17 @@ final class EngineRunner implements AutoCloseable {
   /**
    * @param nanoCpus the node's share of the machine's processors, in billionths; empty for all
    */
-  EngineRunner(Engine engine, Optional<Long> nanoCpus) {
-    this(engine, StartLimiter.atOnce(HostFacts.processors(), nanoCpus), HostFacts::idle);
+  EngineRunner(Engine engine, EngineCalls calls, Optional<Long> nanoCpus) {
+    this(engine, calls, StartLimiter.atOnce(HostFacts.processors(), nanoCpus), HostFacts::idle);
   }
 
   /**
    * @param atOnce how many containers are created or started at once, unless CPUs are idle
    * @param idle the CPUs' total idle time, for {@link StartLimiter}
    */
-  EngineRunner(Engine engine, int atOnce, Supplier<Duration> idle) {
+  EngineRunner(Engine engine, EngineCalls calls, int atOnce, Supplier<Duration> idle) {
     this.engine = engine;
+    this.calls = calls;
     int most = Math.min(MOST_CHANGES, Math.max(CHANGES_AT_ONCE, atOnce));
     changes = threads("waggle-engine", most);
     starts = new StartLimiter(Math.min(most, atOnce), idle);
@@ -149,7 +151,7 @@ final class EngineRunner implements AutoCloseable {
 
   /** Why the engine is spared now; empty if it is not. */
   Optional<String> trouble() {
-    return breaker.trouble(nowMillis()).map("the engine fails again and again: "::concat);
+    return calls.trouble().map("the engine fails again and again: "::concat);
   }
 
   @Override
@@ -244,46 +246,30 @@ final class EngineRunner implements AutoCloseable {
         () -> operation.run(waits, call, operation::end));
   }
 
-  /**
-   * While the breaker spares the engine, the engine's last failure stays the reason: the operator
-   * is told what is wrong, and the managers nothing new with each try.
-   */
   private StepOutcome throughBreaker(Operation operation, Supplier<ContainerView> call) {
-    Breaker.Pass pass = breaker.ask(nowMillis());
-    if (pass == Breaker.Pass.NONE) {
-      return StepOutcome.temporary(breaker.why());
-    }
     try {
-      ContainerView made = call.get();
-      breaker.succeeded(pass, nowMillis());
-      return StepOutcome.done(made);
+      return calls.call(() -> answerTo(operation, call));
     } catch (TimeoutException e) {
-      // One container that takes long, because of a volume say, does not speak against the engine:
-      // whether it answers at all is asked all the time.
-      breaker.brokenOff(pass);
       return StepOutcome.temporary("the engine has not started the container yet");
+    } catch (CancellationException e) {
+      return StepOutcome.temporary(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** Returns a refusal as a value: the engine has answered, and only a value closes the breaker. */
+  private static StepOutcome answerTo(Operation operation, Supplier<ContainerView> call) {
+    try {
+      return StepOutcome.done(call.get());
     } catch (EngineFailure.Temporary e) {
-      return failedForNow(operation, pass, e.text());
+      throw operation.isCancelled() ? new CancellationException(e.text()) : e;
+    } catch (TimeoutException e) {
+      throw e; // one slow container, with a large volume say, tells nothing about the engine
     } catch (RuntimeException e) {
-      breaker.succeeded(pass, nowMillis()); // a refusal is an answer
-      throw e;
-    } catch (Error fault) {
-      breaker.brokenOff(pass); // it says nothing about the engine
-      throw fault;
+      return outcomeOf(
+          () -> {
+            throw e;
+          });
     }
-  }
-
-  private StepOutcome failedForNow(Operation operation, Breaker.Pass pass, String why) {
-    if (operation.isCancelled()) {
-      breaker.brokenOff(pass);
-    } else {
-      breaker.failed(pass, why, nowMillis());
-    }
-    return StepOutcome.temporary(why);
-  }
-
-  private static long nowMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   private static StepOutcome outcomeOf(Supplier<StepOutcome> work) {

@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.faulttolerance.Bulkhead;
+import org.eclipse.microprofile.faulttolerance.CircuitBreaker;
 import org.eclipse.microprofile.faulttolerance.Retry;
 import org.eclipse.microprofile.faulttolerance.Timeout;
 import org.eclipse.microprofile.faulttolerance.exceptions.BulkheadException;
@@ -19,36 +22,55 @@ import org.eclipse.microprofile.faulttolerance.exceptions.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The annotations {@link Retry}, {@link Timeout} and {@link Bulkhead}, applied without the server.
- * A shared server's Fault Tolerance is not used: WildFly has none by default, and Payara's keeps
- * the classes of an EAR for ever. Retries have no jitter. Thread-safe.
+ * The annotations {@link Retry}, {@link CircuitBreaker}, {@link Timeout} and {@link Bulkhead},
+ * applied without the server. A shared server's Fault Tolerance is not used: WildFly has none by
+ * default, and Payara's keeps the classes of an EAR for ever. Retries have no jitter. Thread-safe.
  */
 final class Guards implements InvocationHandler {
   private final Object target;
   private final TimeLimit limit = new TimeLimit();
   private final Map<Method, Semaphore> places = new ConcurrentHashMap<>();
+  private final Map<Method, Circuit> circuits = new ConcurrentHashMap<>();
+  private final LongSupplier millis;
 
-  private Guards(Object target) {
+  private Guards(Object target, LongSupplier millis) {
     this.target = target;
+    this.millis = millis;
   }
 
   /** The target behind what its methods are annotated with. */
   static <T> T around(Class<T> type, T target) {
+    return around(type, target, Guards::nowMillis);
+  }
+
+  static <T> T around(Class<T> type, T target, LongSupplier millis) {
     return type.cast(
-        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new Guards(target)));
+        Proxy.newProxyInstance(
+            type.getClassLoader(), new Class<?>[] {type}, new Guards(target, millis)));
+  }
+
+  static long nowMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  static boolean isAny(Throwable thrown, Class<?>[] types) {
+    return Stream.of(types).anyMatch(type -> type.isInstance(thrown));
   }
 
   @Override
   public @Nullable Object invoke(Object proxy, Method called, Object @Nullable [] arguments)
       throws NoSuchMethodException {
     Method method = target.getClass().getMethod(called.getName(), called.getParameterTypes());
-    return retried(
-            method.getAnnotation(Retry.class),
-            () ->
-                timed(
-                    method.getAnnotation(Timeout.class),
-                    () -> bounded(method, () -> call(called, arguments))))
-        .orElse(null);
+    Supplier<Optional<Object>> bounded = () -> bounded(method, () -> call(called, arguments));
+    Supplier<Optional<Object>> timed = () -> timed(method.getAnnotation(Timeout.class), bounded);
+    return retried(method.getAnnotation(Retry.class), () -> inCircuit(method, timed)).orElse(null);
+  }
+
+  private <T> T inCircuit(Method method, Supplier<T> call) {
+    CircuitBreaker rule = method.getAnnotation(CircuitBreaker.class);
+    return rule == null
+        ? call.get()
+        : circuits.computeIfAbsent(method, any -> new Circuit(rule, millis)).call(call);
   }
 
   private static <T> T retried(@Nullable Retry retry, Supplier<T> call) {
@@ -59,8 +81,8 @@ final class Guards implements InvocationHandler {
       } catch (RuntimeException e) {
         if (retry == null
             || retries == retry.maxRetries()
-            || Stream.of(retry.abortOn()).anyMatch(type -> type.isInstance(e))
-            || Stream.of(retry.retryOn()).noneMatch(type -> type.isInstance(e))
+            || isAny(e, retry.abortOn())
+            || !isAny(e, retry.retryOn())
             || System.nanoTime() - began
                 > Duration.of(retry.maxDuration(), retry.durationUnit()).toNanos()
             || !pause(Duration.of(retry.delay(), retry.delayUnit()))) {

@@ -125,6 +125,7 @@ class AgentLoopTest {
                     "waggle.cpus", "1")),
             new AgentPorts(
                 engine,
+                BreakerTest.calls(),
                 (identity, credentials) -> dial(),
                 new LocalTaskStore(data),
                 new NodeDirectory(data),

@@ -1,115 +1,194 @@
 package dev.waggle.agent.app;
 
+import static dev.waggle.agent.app.Breaker.DELAY_MILLIS;
+import static dev.waggle.agent.app.Breaker.FAILURES;
+import static dev.waggle.agent.app.EngineCalls.STUCK_MILLIS;
+import static dev.waggle.agent.app.EngineCalls.TRIAL_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.waggle.agent.app.Breaker.Pass;
+import dev.waggle.agent.adapter.engine.EngineFailure;
+import dev.waggle.agent.core.task.StepOutcome;
+import java.util.concurrent.CancellationException;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
+/** The breaker as a shared server applies it. A nested call stands for a concurrent one. */
 class BreakerTest {
-  private final Breaker breaker = new Breaker();
+  private long now = -1_000_000;
+  private final EngineCalls calls = calls(() -> now);
 
-  private void fail(int times, long atMillis) {
+  static EngineCalls calls() {
+    return calls(Guards::nowMillis);
+  }
+
+  private static EngineCalls calls(LongSupplier millis) {
+    return new EngineCalls(Guards.around(Breaker.class, new EngineBreaker(), millis), millis);
+  }
+
+  @Test
+  void a_success_resets_the_count() {
+    fail(FAILURES - 1, "no room");
+    succeed();
+    fail(FAILURES - 1, "no room");
+    assertThat(calls.trouble()).isEmpty();
+    assertClosed();
+  }
+
+  @Test
+  void after_the_delay_one_trial_runs_alone_and_closes_the_breaker() {
+    open();
+    now += DELAY_MILLIS - 1;
+    assertRejected("no room");
+    now++;
+    during(
+        1,
+        () -> {
+          now += 8 * DELAY_MILLIS;
+          assertRejected("no room");
+          assertThat(calls.trouble()).contains("no room");
+        });
+    assertThat(calls.trouble()).isEmpty();
+    assertClosed();
+  }
+
+  @Test
+  void the_trial_also_runs_alone_if_no_call_came_during_the_delay() {
+    fail(FAILURES, "no room");
+    now += DELAY_MILLIS;
+    during(1, () -> assertRejected("no room"));
+    assertClosed();
+  }
+
+  @Test
+  void a_failed_trial_opens_the_breaker_again() {
+    open();
+    now += DELAY_MILLIS;
+    fail(1, "still none");
+    assertRejected("still none");
+    now += DELAY_MILLIS;
+    succeed();
+  }
+
+  @Test
+  void a_cancelled_trial_is_followed_by_another() {
+    open();
+    now += DELAY_MILLIS;
+    assertThatThrownBy(
+            () ->
+                calls.call(
+                    () -> {
+                      throw new CancellationException();
+                    }))
+        .isInstanceOf(CancellationException.class);
+    fail(1, "still none");
+    assertRejected("still none");
+  }
+
+  @Test
+  void a_slow_trial_blocks_others_for_a_minute_only() {
+    open();
+    now += DELAY_MILLIS;
+    during(
+        1,
+        () -> {
+          now += TRIAL_MILLIS - 1;
+          assertRejected("no room");
+          now++;
+          assertThat(calls.trouble()).isEmpty();
+          during(1, () -> assertRejected("no room"));
+        });
+  }
+
+  @Test
+  void a_late_failure_does_not_change_the_reason() {
+    calls.call(
+        () -> {
+          open();
+          throw EngineFailure.temporary("late");
+        });
+    assertRejected("no room");
+  }
+
+  @Test
+  void a_late_success_does_not_close_the_breaker() {
+    during(1, this::open);
+    assertThat(calls.trouble()).contains("no room");
+    assertRejected("no room");
+  }
+
+  @Test
+  void the_trouble_expires_if_no_task_tries() {
+    open();
+    now += 2 * DELAY_MILLIS - 1;
+    assertThat(calls.trouble()).isPresent();
+    now++;
+    assertThat(calls.trouble()).isEmpty();
+  }
+
+  @Test
+  void many_calls_without_progress_are_trouble_until_one_succeeds() {
+    during(
+        FAILURES,
+        () -> {
+          now += STUCK_MILLIS - 1;
+          assertThat(calls.trouble()).isEmpty();
+          now++;
+          assertThat(calls.trouble())
+              .contains("it has not created or started any of 6 pending containers for a minute");
+          succeed();
+          assertThat(calls.trouble()).isEmpty();
+        });
+  }
+
+  @Test
+  void a_few_slow_calls_are_no_trouble() {
+    during(
+        FAILURES - 1,
+        () -> {
+          now += 9 * STUCK_MILLIS;
+          assertThat(calls.trouble()).isEmpty();
+        });
+  }
+
+  private void fail(int times, String error) {
     for (int i = 0; i < times; i++) {
-      breaker.failed(breaker.ask(atMillis), "no room", atMillis);
+      calls.call(
+          () -> {
+            throw EngineFailure.temporary(error);
+          });
     }
   }
 
-  @Test
-  void few_failures_do_not_open_it() {
-    fail(Breaker.FAILURES - 1, 0);
-    breaker.succeeded(breaker.ask(0), 0);
-    fail(Breaker.FAILURES - 1, 0);
-
-    assertThat(breaker.ask(0)).isEqualTo(Pass.CALL);
-    assertThat(breaker.trouble(0)).isEmpty();
+  private void open() {
+    fail(FAILURES, "no room");
+    assertRejected("no room");
   }
 
-  @Test
-  void after_failures_in_a_row_no_call_is_made_until_the_rest_is_over_then_one() {
-    fail(Breaker.FAILURES, 100);
-
-    assertThat(breaker.ask(99 + Breaker.REST_MILLIS)).isEqualTo(Pass.NONE);
-    assertThat(breaker.ask(100 + Breaker.REST_MILLIS)).isEqualTo(Pass.TRIAL);
-    assertThat(breaker.ask(100 + 9 * Breaker.REST_MILLIS)).isEqualTo(Pass.NONE);
-    assertThat(breaker.trouble(100 + 9 * Breaker.REST_MILLIS)).contains("no room");
+  private void succeed() {
+    during(1, () -> {});
   }
 
-  @Test
-  void a_trial_that_succeeds_closes_it() {
-    fail(Breaker.FAILURES, 0);
-    breaker.succeeded(breaker.ask(Breaker.REST_MILLIS), Breaker.REST_MILLIS);
-
-    assertThat(breaker.ask(Breaker.REST_MILLIS)).isEqualTo(Pass.CALL);
-    assertThat(breaker.trouble(Breaker.REST_MILLIS)).isEmpty();
+  private void assertClosed() {
+    during(2, () -> {});
   }
 
-  @Test
-  void a_trial_that_fails_is_followed_by_another_rest() {
-    fail(Breaker.FAILURES + 1, Breaker.REST_MILLIS);
-    long trial = 2 * Breaker.REST_MILLIS;
-    breaker.failed(breaker.ask(trial), "still none", trial);
-
-    assertThat(breaker.ask(trial)).isEqualTo(Pass.NONE);
-    assertThat(breaker.why()).isEqualTo("still none");
-    assertThat(breaker.ask(trial + Breaker.REST_MILLIS)).isEqualTo(Pass.TRIAL);
+  private void assertRejected(String reason) {
+    assertThat(calls.call(StepOutcome::done)).isEqualTo(StepOutcome.temporary(reason));
   }
 
-  @Test
-  void a_trial_that_was_broken_off_is_followed_by_another_one() {
-    fail(Breaker.FAILURES, 0);
-    breaker.brokenOff(breaker.ask(Breaker.REST_MILLIS));
-
-    assertThat(breaker.ask(Breaker.REST_MILLIS)).isEqualTo(Pass.TRIAL);
-  }
-
-  /** Making a container of a large volume may take hours. */
-  @Test
-  void a_trial_that_takes_long_keeps_nobody_waiting_for_its_end() {
-    fail(Breaker.FAILURES, 0);
-    long trial = Breaker.REST_MILLIS;
-    assertThat(breaker.ask(trial)).isEqualTo(Pass.TRIAL);
-    assertThat(breaker.ask(trial + Breaker.TRIAL_MILLIS - 1)).isEqualTo(Pass.NONE);
-    assertThat(breaker.trouble(trial + Breaker.TRIAL_MILLIS)).isEmpty();
-    assertThat(breaker.ask(trial + Breaker.TRIAL_MILLIS)).isEqualTo(Pass.TRIAL);
-  }
-
-  @Test
-  void what_was_begun_before_neither_prolongs_the_rest_nor_ends_the_trial() {
-    Pass before = breaker.ask(0);
-    fail(Breaker.FAILURES, 0);
-    assertThat(breaker.ask(Breaker.REST_MILLIS)).isEqualTo(Pass.TRIAL);
-    breaker.failed(before, "late", Breaker.REST_MILLIS);
-
-    assertThat(breaker.why()).isEqualTo("no room");
-    assertThat(breaker.ask(2 * Breaker.REST_MILLIS)).isEqualTo(Pass.NONE);
-  }
-
-  @Test
-  void when_nobody_tries_the_engine_is_said_to_be_well_so_that_somebody_does() {
-    fail(Breaker.FAILURES, 0);
-
-    assertThat(breaker.trouble(2 * Breaker.REST_MILLIS - 1)).isPresent();
-    assertThat(breaker.trouble(2 * Breaker.REST_MILLIS)).isEmpty();
-  }
-
-  /** It answers, and all that it is told to make hangs: a volume driver, say. */
-  @Test
-  void an_engine_that_gets_nothing_done_for_a_minute_takes_no_more() {
-    for (int call = 0; call < Breaker.FAILURES; call++) {
-      assertThat(breaker.ask(0)).isEqualTo(Pass.CALL);
+  /** Runs the check while so many calls are pending. They must be admitted, and then succeed. */
+  private void during(int pending, Runnable check) {
+    if (pending == 0) {
+      check.run();
+      return;
     }
-    assertThat(breaker.trouble(Breaker.STUCK_MILLIS - 1)).isEmpty();
-    assertThat(breaker.trouble(Breaker.STUCK_MILLIS)).isPresent();
-
-    breaker.succeeded(Pass.CALL, Breaker.STUCK_MILLIS);
-    assertThat(breaker.trouble(2 * Breaker.STUCK_MILLIS)).isEmpty();
-  }
-
-  @Test
-  void a_few_that_take_long_are_no_trouble() {
-    for (int call = 1; call < Breaker.FAILURES; call++) {
-      assertThat(breaker.ask(0)).isEqualTo(Pass.CALL);
-    }
-    assertThat(breaker.trouble(9 * Breaker.STUCK_MILLIS)).isEmpty();
+    StepOutcome outcome =
+        calls.call(
+            () -> {
+              during(pending - 1, check);
+              return StepOutcome.done();
+            });
+    assertThat(outcome).isEqualTo(StepOutcome.done());
   }
 }

@@ -34,7 +34,8 @@ class EffectRunnerTest {
   @TempDir Path data;
 
   private final WillingEngine engine = new WillingEngine();
-  private final EngineRunner runner = new EngineRunner(engine, Optional.empty());
+  private final EngineRunner runner =
+      new EngineRunner(engine, BreakerTest.calls(), Optional.empty());
   private final List<TaskId> finished = new CopyOnWriteArrayList<>();
   private final List<StepOutcome> outcomes = new CopyOnWriteArrayList<>();
   private final List<String> waits = new CopyOnWriteArrayList<>();

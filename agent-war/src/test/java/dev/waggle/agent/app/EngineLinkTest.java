@@ -35,7 +35,8 @@ class EngineLinkTest implements EngineLink.Listener {
   private static final long LATER = 10_000_000;
 
   private final WillingEngine engine = new WillingEngine();
-  private final EngineRunner runner = new EngineRunner(engine, Optional.empty());
+  private final EngineRunner runner =
+      new EngineRunner(engine, BreakerTest.calls(), Optional.empty());
   private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
   private final EngineLink link = new EngineLink(engine, runner, loop::add, this);
   private final LocalTask running = TestTasks.local(1, TaskState.RUNNING, TaskState.RUNNING);

@@ -45,7 +45,8 @@ class EngineRunnerTest {
   private static final Duration BUDGET = Duration.ofSeconds(60);
 
   private final WillingEngine engine = new WillingEngine();
-  private final EngineRunner runner = new EngineRunner(engine, Optional.empty());
+  private final EngineRunner runner =
+      new EngineRunner(engine, BreakerTest.calls(), Optional.empty());
   private final List<StepOutcome> outcomes = new CopyOnWriteArrayList<>();
 
   @AfterEach
@@ -233,7 +234,8 @@ class EngineRunnerTest {
   void containers_that_take_long_to_make_keep_no_other_task_from_anything() {
     engine.creates = new CountDownLatch(1);
     List<StepOutcome> slow = new CopyOnWriteArrayList<>();
-    try (EngineRunner busy = new EngineRunner(engine, 70, () -> Duration.ZERO)) {
+    try (EngineRunner busy =
+        new EngineRunner(engine, BreakerTest.calls(), 70, () -> Duration.ZERO)) {
       for (int number = 2; number <= 70; number++) {
         busy.begin(preparing(number), new TaskAction.Prepare(), slow::add);
       }
@@ -287,7 +289,7 @@ class EngineRunnerTest {
           begun.incrementAndGet();
           WillingEngine.await(starts);
         };
-    try (EngineRunner two = new EngineRunner(engine, 2, () -> Duration.ZERO)) {
+    try (EngineRunner two = new EngineRunner(engine, BreakerTest.calls(), 2, () -> Duration.ZERO)) {
       start(two, 1, outcome -> {});
       start(two, 2, outcome -> {});
       await().atMost(BUDGET).until(() -> begun.get() == 2);
@@ -326,7 +328,7 @@ class EngineRunnerTest {
   void the_engine_is_asked_how_things_are_while_starts_wait_for_their_turn() {
     CountDownLatch starts = new CountDownLatch(1);
     engine.beforeStart = () -> WillingEngine.await(starts);
-    try (EngineRunner two = new EngineRunner(engine, 2, () -> Duration.ZERO)) {
+    try (EngineRunner two = new EngineRunner(engine, BreakerTest.calls(), 2, () -> Duration.ZERO)) {
       for (int number = 1; number <= 10; number++) {
         start(two, number, outcome -> {});
       }
@@ -404,7 +406,7 @@ class EngineRunnerTest {
   void a_driver_that_hangs_holds_up_no_other_start() {
     CompletableFuture<SecretValue> slow = new CompletableFuture<>();
     Payload value = Payload.of(new byte[] {7});
-    try (EngineRunner one = new EngineRunner(engine, 1, () -> Duration.ZERO)) {
+    try (EngineRunner one = new EngineRunner(engine, BreakerTest.calls(), 1, () -> Duration.ZERO)) {
       one.use(driven());
       one.use(
           new DriverValues(
