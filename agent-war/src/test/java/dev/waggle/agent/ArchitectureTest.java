@@ -9,7 +9,7 @@ import dev.waggle.arch.Layering;
 import dev.waggle.arch.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** The agent keeps to the layers. */
+/** Checks the agent's layering rules. */
 class ArchitectureTest {
   private static final JavaClasses AGENT = Verdict.production("dev.waggle.agent");
 
@@ -79,7 +79,7 @@ class ArchitectureTest {
     bites(Layering.frameworksStayAtTheEdge(), "engineclient", "KnowsDockerJava");
   }
 
-  /** The port knows no package below it, the host no runtime, and no runtime the other. */
+  /** Runtimes depend on host, and host on the port. Runtimes do not depend on each other. */
   private static ArchRule engineIsLayered() {
     String engine = "dev.waggle..adapter.engine";
     return layeredArchitecture()

@@ -21,11 +21,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Nodes of a released version and present ones read what the other has stored and says: during an
- * upgrade they are in one swarm. A new field is no trouble, since an older reader passes it over.
+ * Checks that released and current nodes can read each other's stored data and messages, since they
+ * share a swarm during an upgrade. New fields are safe: older readers ignore them.
  */
 class ReleasedSchemaTest {
-  /** What is stored or sent. By name, since some of these classes are hidden in their package. */
+  /** The root types that are stored or sent. Listed by name, since some are not public. */
   private static final List<String> ROOTS =
       List.of(
           "manager.core.state.Transaction",
@@ -63,7 +63,7 @@ class ReleasedSchemaTest {
           "protocol.exec.ExecFrame$Head",
           "cli.UpPlan");
 
-  /** The present class of what a released version stored or sent under another name. */
+  /** Maps class names of released versions to their current names. */
   private static final Map<String, String> RENAMED =
       Map.of(
           "manager.core.logs.LogOrder",
@@ -83,8 +83,8 @@ class ReleasedSchemaTest {
   private static final List<String> FORMER_ROOTS = List.of("agent.core.task.LocalTask");
 
   /**
-   * Kinds and words that released versions do not know, and why they never meet them: they cannot
-   * read what holds one, and a manager stops at such an entry of the log.
+   * Subtypes and enum values that released versions do not know, each with the reason why they
+   * never receive it. They could not parse it, and a manager stops at such a log entry.
    */
   private static final Map<String, String> NEVER_MET =
       Map.of(
@@ -114,7 +114,7 @@ class ReleasedSchemaTest {
   private final Map<String, Type> present =
       Schema.of(ROOTS.stream().<Class<?>>map(Schema::type).toList());
 
-  /** What the next released version adds to the resources of this test. */
+  /** Writes the schema file to add to this test's resources at the next release. */
   @Test
   void the_present_schema_is_written_down() throws IOException {
     Path file = Files.createDirectories(Path.of("target")).resolve("schema.txt");

@@ -29,8 +29,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * The agents' rules by name, each where it matters: with all of them nothing is lost and nothing
- * runs twice; with that one left out the scenario fails.
+ * Runs a scenario for each agent rule. With all rules, nothing is lost and nothing runs twice. With
+ * that rule disabled, the scenario must fail.
  */
 class AgentRulesSimTest {
   private static final long LONG = 60_000;
@@ -44,7 +44,7 @@ class AgentRulesSimTest {
     work.healAndSettle();
   }
 
-  /** Only the old leader hears the machine, and does not know that it leads no more. */
+  /** The machine reaches only the old leader, which does not know that it was deposed. */
   @Test
   void a_stale_leader_with_a_stale_set_starts_nothing_on_a_machine_that_was_rebooted() {
     needs(
@@ -73,7 +73,7 @@ class AgentRulesSimTest {
         });
   }
 
-  /** At whatever moment after the container's end the leader loses power. */
+  /** The leader loses power at varying delays after the container exits. */
   @Test
   void a_report_that_is_lost_with_its_leader_is_told_to_the_next() {
     needs(
@@ -144,7 +144,7 @@ class AgentRulesSimTest {
         });
   }
 
-  /** The swarm of a backup knows nothing of what was started since: it stops nothing of it. */
+  /** A restored swarm does not know the tasks started after the backup, and must not stop them. */
   @Test
   void a_restored_backup_stops_no_container_and_the_nodes_say_why() {
     needs(
@@ -159,7 +159,7 @@ class AgentRulesSimTest {
             world.await("leader", Budgets.LEADER, () -> world.leader().isPresent());
           }
           work.operator().awaitSessions(world.hosts().toArray(SimHost[]::new));
-          world.pass(2_000); // their sets have come
+          world.pass(2_000); // the workers have received their assignments
           List<SimHost> workers = work.workers();
           List<List<TaskId>> before = running(workers);
           workers.forEach(SimHost::restartProcess);
@@ -175,7 +175,7 @@ class AgentRulesSimTest {
         });
   }
 
-  /** Longer than its end is waited for: then the slot shows why two may run. */
+  /** The stop outlasts the leader's wait, so the slot must show why two tasks may run. */
   @Test
   void a_slow_stop_of_ninety_seconds_is_waited_for_and_then_shown() {
     needs(
@@ -202,7 +202,7 @@ class AgentRulesSimTest {
         });
   }
 
-  /** Its node is down, but may be another one on the same engine: until it is removed. */
+  /** The old id may belong to another node on this engine, so its containers stay until removal. */
   @Test
   void containers_of_a_former_self_are_shown_and_go_when_its_node_is_removed() {
     needs(
@@ -234,7 +234,7 @@ class AgentRulesSimTest {
         });
   }
 
-  /** Nobody hears how its containers end, one of which is yet to start. */
+  /** A removed node cannot report container exits. One of its containers has yet to start. */
   @Test
   void what_a_removed_node_that_lives_had_is_given_the_time_to_stop_before_it_runs_elsewhere() {
     holds(

@@ -46,7 +46,7 @@ class ChaosSimTest {
     work.begin(3, 12);
     world.faults().everything();
     if (world.has(Bug.TERM_NOT_CHECKED)) {
-      world.faults().with(Fault.PROPOSAL_OF_AN_OLD_TERM, 0.1); // seldom one that would have effect
+      world.faults().with(Fault.PROPOSAL_OF_AN_OLD_TERM, 0.1); // raised: few have any effect
     }
     work.createOthers();
     for (int i = 0; i < TROUBLES; i++) {

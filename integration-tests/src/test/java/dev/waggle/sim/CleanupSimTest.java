@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * A global service goes through its releases, and back to old ones, while machines and leaders
- * fail. {@link SimImages} checks each answer and each removal.
+ * A global service is updated to new and old images while machines and leaders fail. {@link
+ * SimImages} checks each answer and each removal.
  */
 class CleanupSimTest {
   private static final String APP = "app";

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nodes give and take back their consent, and services change their options, while machines fail.
+ * Nodes grant and revoke consent to privileged tasks, and services change options, under faults.
  */
 class ConsentSimTest {
   private static final List<String> SERVICES = List.of("some", "each");

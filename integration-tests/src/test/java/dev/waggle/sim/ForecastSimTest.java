@@ -42,9 +42,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a plan says of a quiet swarm is what then happens, with agents that take their own random
- * time and with random ids. A plan that calls its numbers exact is held to them. Every plan is held
- * to its lower bound, and most plans must call themselves exact.
+ * Checks that a plan for an idle swarm predicts what then happens, despite random agent delays and
+ * ids. Exact plans must match exactly, all plans must meet their lower bound, and most plans must
+ * be exact.
  */
 class ForecastSimTest {
   private static final int RUNS = 64;
@@ -83,7 +83,7 @@ class ForecastSimTest {
         .hasMessageContaining("the plan said");
   }
 
-  /** One swarm, and question after question to it. */
+  /** One simulated swarm, on which a series of plans is checked. */
   private static final class Story {
     private final Simulation world;
     private final Operator operator;
@@ -132,7 +132,7 @@ class ForecastSimTest {
               () -> 0));
     }
 
-    /** The plan; empty if the request is refused, which the leader must do with the same words. */
+    /** Plans and submits a random request. Returns empty if plan and leader both reject it. */
     private Optional<Plan> request(Witness witness) {
       Command<?> command = requests.any(world.state());
       try {

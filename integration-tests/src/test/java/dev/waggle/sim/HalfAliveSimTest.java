@@ -122,7 +122,7 @@ class HalfAliveSimTest {
     assertThatThrownBy(() -> takeTurns(work)).hasMessageContaining("which belongs to");
   }
 
-  /** Two services want all the rest of the network in turn, while one node is away in some way. */
+  /** Two services take turns using all free addresses while one node is unavailable. */
   private static void takeTurns(Workload work) {
     Simulation world = Scenarios.world(work);
     Operator operator = work.operator();
@@ -146,13 +146,13 @@ class HalfAliveSimTest {
       world.pass(Budgets.SESSION);
     }
     work.heal();
-    // Eleven tasks want ten addresses, and the one that waits may be of app.
+    // Eleven tasks compete for ten addresses, and the pending one may belong to "app".
     operator.scale("s0", 4);
     operator.awaitRunning("app", 4, Budgets.DOWN + Budgets.STUCK + Budgets.ATTEMPTS);
     operator.awaitRunning("s0", 4, Budgets.STUCK + Budgets.ATTEMPTS);
   }
 
-  /** Returns what brings it back. */
+  /** Takes the host down in a random way, and returns the action that restores it. */
   private static Runnable away(Simulation world, SimHost victim) {
     switch ((int) world.workDice().between(0, 3)) {
       case 0 -> victim.killProcess();

@@ -41,7 +41,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A rule that no violation breaks guards nothing: each is planted here. */
+/** Violates each invariant on purpose, to prove that its check can fail. */
 class InvariantsTest {
   private final Simulation world = new Simulation(7);
   private SimManager manager;
@@ -196,7 +196,7 @@ class InvariantsTest {
     Task first = onTrial(twin(running()), run);
     Task second = onTrial(twin(running(), "1123456789012345678901234"), run);
     List<StoredObject> objects = new ArrayList<>(List.of(service));
-    // Both slots are emptied first, so that nothing but the pace is broken.
+    // Empty both slots first, so that only the update's parallelism limit is violated.
     manager.state().tasksOf(service.id()).stream()
         .limit(2)
         .map(task -> task.withDesiredState(TaskState.SHUTDOWN))

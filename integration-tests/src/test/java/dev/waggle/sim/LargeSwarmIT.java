@@ -44,7 +44,7 @@ class LargeSwarmIT {
 
   private long cpuNanos;
 
-  /** Without networks: 5,000 simulated kernels that each plan the whole table fit no machine. */
+  /** Runs without networks: 5,000 simulated kernels with full tables exceed any test machine. */
   @Test
   void five_thousand_nodes_run_a_hundred_thousand_tasks_and_lose_a_leader_and_a_rack() {
     Simulation world = new Simulation(1);
@@ -83,7 +83,7 @@ class LargeSwarmIT {
     world.requireEqualReplicas();
   }
 
-  /** With all checks: no balancer leads astray, though tables and confirmations come in steps. */
+  /** Runs all checks: load balancers must stay correct while tables and acks are rate-limited. */
   @Test
   void a_paced_table_reaches_every_node_while_all_goes_wrong() {
     Seeds.tryAll(3, LargeSwarmIT::withNetworks);
@@ -131,7 +131,7 @@ class LargeSwarmIT {
             });
   }
 
-  /** Checks once a second: the condition costs too much to follow each event. */
+  /** Polls once a second, since the condition is too costly to check after each event. */
   private void await(Simulation world, String what, long budget, BooleanSupplier holds) {
     long end = world.now() + budget;
     do {

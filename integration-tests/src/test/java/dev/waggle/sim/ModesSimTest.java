@@ -34,7 +34,7 @@ class ModesSimTest {
   private static final long CONCURRENT = 3;
   private static final long COMPLETIONS = 12;
 
-  /** A container of a job ends within so long, as its machine looks every so often. */
+  /** The time limit for a job's container to end, including the agent's polling interval. */
   private static final long JOB_ENDS = 60_000;
 
   private static final long MOVED = 10_000;
@@ -73,7 +73,7 @@ class ModesSimTest {
                 && work.operator().spread(GLOBAL).equals(onceOnEach(world.hosts())));
   }
 
-  /** The places of the job's present run that have completed. */
+  /** Returns the slots or nodes on which the job's current run has completed. */
   private static Set<String> done(Simulation world, String job) {
     Service service = Operator.service(world.state(), job);
     return world.state().tasksOf(service.id()).stream()

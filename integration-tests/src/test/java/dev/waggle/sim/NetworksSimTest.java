@@ -26,7 +26,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Stacks come and go on small networks while all goes wrong that can. */
+/** Deploys and removes stacks on small networks under all kinds of fault. */
 class NetworksSimTest {
   private static final int REPLICAS = 4;
 
@@ -95,7 +95,7 @@ class NetworksSimTest {
         state -> NetworkCommands.remove(network(state, stack).orElseThrow().key()));
   }
 
-  /** At random moments of the trouble that follows; some of the older containers are removed. */
+  /** Removes some standalone containers, and schedules new ones during the coming faults. */
   private static void createGuests(Simulation world, String round) {
     for (SimHost host : world.hosts()) {
       host.guests().removeIf(any -> world.workDice().chance(0.3));
@@ -115,7 +115,7 @@ class NetworksSimTest {
     }
   }
 
-  /** No crash, lost message or new leader takes the lease from under a container. */
+  /** A container must keep its lease through crashes, lost messages and leader changes. */
   private static void requireLeases(Simulation world) {
     ClusterState state = world.state();
     for (SimHost host : world.hosts()) {
@@ -136,7 +136,7 @@ class NetworksSimTest {
     }
   }
 
-  /** By the machines' own disks. A swarm that was made anew may have lost what it had given. */
+  /** Reads addresses from the hosts' disks, since a forced new cluster may lose allocations. */
   private static void requireDistinctContainers(Simulation world) {
     List<String> inUse =
         world.hosts().stream()

@@ -24,11 +24,11 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a leader has to mind that was none a moment ago, or that changes who votes. */
+/** Tests the rules for a newly elected leader, and for a leader that changes the voters. */
 class NewLeaderSimTest {
   private static final long PERIOD = ClusterSpec.DEFAULT.heartbeatPeriod().toMillis();
 
-  /** One heartbeat period from when the others last heard it, not from the election on. */
+  /** The heartbeat timeout counts from the last Raft contact, not from the election. */
   @Test
   void the_machine_of_the_leader_that_died_is_down_as_early_as_any_other() {
     needs(
@@ -54,7 +54,7 @@ class NewLeaderSimTest {
           Simulation world = world(work);
           world.log().stepDown(world.log().leader().orElseThrow(), "the test wants another");
           world.await("leader", Budgets.LEADER, () -> world.leader().isPresent());
-          // Of one service a node that comes back gets one replica anyway.
+          // Use several services: with a single one, a returning node would get a replica anyway.
           List<String> services =
               IntStream.range(0, world.hosts().size()).mapToObj(i -> "later" + i).toList();
           work.operator()
@@ -83,7 +83,7 @@ class NewLeaderSimTest {
     };
   }
 
-  /** Of the two that would stay one is off: the third is kept until it is back. */
+  /** One of the two remaining managers is off, so the demoted one votes until that one is back. */
   @Test
   void a_demoted_manager_votes_until_the_others_can_go_on_without_it() {
     needs(

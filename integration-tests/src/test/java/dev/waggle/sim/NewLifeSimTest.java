@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 
 /** {@code swarm init --force-new-cluster}: one manager's data become the swarm. */
 class NewLifeSimTest {
-  /** Whoever was lost would be Down by now, and all that it had moved. */
+  /** Long enough for a lost node to be Down and its tasks to be rescheduled. */
   private static final long LONG =
       Cluster.Settings.DEFAULT.grace().toMillis() + Budgets.DOWN + Budgets.SESSION;
 
-  /** The two that come back would be a majority of the old swarm. */
+  /** The two returning managers would form a majority of the old swarm. */
   @Test
   void old_peers_that_come_back_take_nothing_over() {
     needs(
@@ -47,7 +47,7 @@ class NewLifeSimTest {
         });
   }
 
-  /** More may run there by now, of what the lost ones had. */
+  /** Allows additional tasks, which may have moved here from the lost nodes. */
   private static boolean stillRunning(List<List<TaskId>> before, List<SimHost> hosts) {
     for (int i = 0; i < hosts.size(); i++) {
       if (!hosts.get(i).containers().running().containsAll(before.get(i))) {
@@ -57,7 +57,7 @@ class NewLifeSimTest {
     return true;
   }
 
-  /** Until then its nodes refuse it, for they have seen a later state. */
+  /** Until a new cluster is forced, nodes reject the restored state: they saw a later one. */
   @Test
   void the_swarm_of_a_restored_backup_goes_on_once_it_is_made_anew() {
     holds(
@@ -78,7 +78,7 @@ class NewLifeSimTest {
           world.pass(Budgets.SESSION);
           SimHost survivor = world.leader().orElseThrow().host();
           List<SimHost> others = work.managers().stream().filter(m -> m != survivor).toList();
-          others.forEach(SimHost::powerOff); // it is refused while they have a leader
+          others.forEach(SimHost::powerOff); // forcing is refused while there is a leader
           world.swarm().forceNewCluster(survivor);
           others.forEach(SimHost::powerOn);
           endsWell(work);

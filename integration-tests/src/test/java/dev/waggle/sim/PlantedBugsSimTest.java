@@ -19,15 +19,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The simulation is worth what it would notice: each mistake that is planted is caught by some
- * seed, by the invariant that is meant for it. Without the mistake the same seeds pass, in {@link
- * ChaosSimTest} and {@link LifecycleSimTest}. The mistakes against the agents' rules have a
- * scenario each in {@link AgentRulesSimTest}.
+ * Checks that the simulation finds bugs: for each planted bug, some seed must violate the intended
+ * invariant. Without the bug the same seeds pass, in {@link ChaosSimTest} and {@link
+ * LifecycleSimTest}. Bugs in the agents' rules each have a scenario in {@link AgentRulesSimTest}.
  */
 class PlantedBugsSimTest {
   private static final int SEEDS = 60;
 
-  /** A search cannot be cut short, so a run takes its share of the bugs. */
+  /** Shards by bug rather than by seed, since a search may need all its seeds. */
   @TestFactory
   @Tag(SeedShare.TAG)
   Stream<DynamicTest> each_planted_bug_is_caught_by_some_seed() {
@@ -65,7 +64,7 @@ class PlantedBugsSimTest {
         bug.name(), () -> find(givenAwayBy, seed -> LifecycleSimTest.run(seed, bug)));
   }
 
-  /** What a machine was about to start runs elsewhere when it is back. */
+  /** A machine loses power while starting tasks, and returns after they were rescheduled. */
   private static Simulation losesPowerWhileStarting(long seed, Bug... planted) {
     Simulation world = new Simulation(seed, planted);
     Workload work = new Workload(world);

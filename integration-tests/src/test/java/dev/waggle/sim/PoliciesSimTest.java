@@ -43,7 +43,7 @@ class PoliciesSimTest {
     return turn == 0 ? EnumSet.allOf(Policy.class) : EnumSet.of(all[turn - 1]);
   }
 
-  /** In the random runs a newer instant has mostly come by the time that a restored swarm works. */
+  /** Random runs rarely cover this: the next cron run is usually due before a restore finishes. */
   @Test
   void a_restore_begins_no_missed_run_twice() {
     restoreAfterRun();

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is promised when one thing happens to one machine and all else is well. Virtual time, so the
- * promised times themselves are asserted.
+ * Tests the documented guarantees for a single fault on a single machine. Time is virtual, so the
+ * documented time limits are asserted.
  */
 class PromisesSimTest {
   private static final int RUNS = 8;
@@ -43,7 +43,7 @@ class PromisesSimTest {
     return Operator.node(world.state(), host).status().state();
   }
 
-  /** Which tasks run where, the same only if nothing was moved or started anew. */
+  /** Returns the running tasks by host. Any moved or restarted task changes the result. */
   private static Map<String, List<TaskId>> running(Simulation world) {
     Map<String, List<TaskId>> running = new TreeMap<>();
     world.hosts().forEach(host -> running.put(host.name(), host.containers().running()));
@@ -95,7 +95,7 @@ class PromisesSimTest {
         });
   }
 
-  /** Not from when the next one was elected. */
+  /** The timeout must not restart when the next leader is elected. */
   @Test
   void the_silence_of_a_dead_leader_is_counted_from_when_it_was_last_heard() {
     Seeds.tryAll(
@@ -219,7 +219,7 @@ class PromisesSimTest {
     world.await("replacements", MOVED, () -> runningWithout(work, host) == 12);
   }
 
-  /** It may have written the farewell or not: the next one is told again. */
+  /** The leader may not have stored the farewell, so the agent resends it to the next one. */
   @Test
   void a_leader_that_dies_of_a_farewell_costs_the_node_nothing() {
     Seeds.tryAll(
@@ -244,7 +244,7 @@ class PromisesSimTest {
         });
   }
 
-  /** And not before: nobody hears when the leaver's own have ended. */
+  /** Replacements must not start earlier: a node that left cannot report its tasks' exits. */
   @Test
   void the_tasks_of_a_node_that_leaves_run_elsewhere_after_the_time_that_they_have_to_stop() {
     Seeds.tryAll(

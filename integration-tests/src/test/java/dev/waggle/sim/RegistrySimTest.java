@@ -65,7 +65,7 @@ class RegistrySimTest {
     work.healAndSettle();
     operator.awaitRunning("app", 6, Budgets.STUCK + Budgets.ATTEMPTS);
 
-    // After the reboot its next task is ready for an hour, and would pull again after a prune.
+    // After the reboot the next task stays Ready for an hour, and would pull again after a prune.
     ServiceSpec waits = of("waits", PREFIX + "/waits");
     operator.create(
         waits

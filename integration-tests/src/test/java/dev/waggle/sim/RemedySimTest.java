@@ -23,16 +23,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * After the operator's remedy the service converges. A release meets a {@link Mishap}; the operator
- * tries what does not help while machines fail, and at last changes only what was wrong, or rolls
- * back.
+ * Checks that a service converges after the operator fixes a failed update. The update contains a
+ * {@link Mishap}. The operator tries ineffective changes while machines fail, and finally fixes
+ * only the mistake or rolls back.
  */
 class RemedySimTest {
   private static final int RUNS = 64;
   private static final String EDGE = "edge";
   private static final long NODES = 4;
 
-  /** Each slot waits for its old task, and the last one is watched. */
+  /** Allows each slot to wait for its old task, plus the last task's monitor period. */
   private static final long CONVERGES =
       NODES * (Budgets.STUCK + Budgets.ATTEMPTS) + UpdateConfig.DEFAULT_MONITOR.toMillis();
 
@@ -54,7 +54,7 @@ class RemedySimTest {
       work = new Workload(world);
       operator = work.operator();
       dice = world.workDice();
-      // Each mishap has its turn, however few seeds are played.
+      // Cycle through the mishaps, so that few seeds cover them all.
       mishap = Mishap.values()[Math.floorMod(world.seed(), Mishap.values().length)];
     }
 
@@ -83,7 +83,7 @@ class RemedySimTest {
       converges();
     }
 
-    /** The label makes a change of it even where the spec is as wanted already. */
+    /** Adds a label, so that the spec changes even if {@code how} has no effect. */
     private void change(String what, UnaryOperator<ServiceSpec> how) {
       Map<String, String> mark = Map.of("changed", Long.toString(world.now()));
       operator.update(

@@ -20,9 +20,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a manager does that forwards writes: when the connection to the leader breaks it sends the
- * same request to whoever leads next. Services without a name: nothing but the request's id tells
- * one from its repetition.
+ * Simulates a manager that forwards writes and, if the connection breaks, resends them to the next
+ * leader. The services have no name, so only the request id identifies a duplicate.
  */
 class RepeatedWritesSimTest {
   private static final int RUNS = 40;
@@ -63,7 +62,7 @@ class RepeatedWritesSimTest {
         .collect(Collectors.toSet());
   }
 
-  /** Sends until there is an answer; says how often. */
+  /** Resends a write until it succeeds, and returns the number of attempts. */
   private static int write(Simulation world, List<ServiceId> told) {
     ForwardedRequest request = new ForwardedRequest(world.idDice().id(), false);
     int sent = 0;
@@ -84,7 +83,7 @@ class RepeatedWritesSimTest {
     throw new Invariants.Broken("no answer to a write", world);
   }
 
-  /** The answer; none if the connection breaks before, though the leader may go on with it. */
+  /** Returns the response, or empty if the connection breaks. The write may still be applied. */
   private static Optional<Verdict<ServiceId>> ask(
       Simulation world, SimManager leader, ForwardedRequest request) {
     List<Verdict<ServiceId>> answers = new ArrayList<>();

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Managers come and go while machines fail: the voters become those that are wanted. */
+/** Promotes and demotes nodes under faults. The voters must converge to the desired managers. */
 class RolesSimTest {
   private static final int RUNS = 200;
   private static final int ORDERS = 8;
@@ -41,7 +41,7 @@ class RolesSimTest {
     }
   }
 
-  /** They ask the managers that they know when their leader is gone. */
+  /** Agents need the current manager list to find a new leader. */
   @Test
   void every_agent_is_told_that_a_worker_has_become_a_manager() {
     needs(

@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Updates of two services, one that stops first and one that starts first, to images that run,
- * crash or are missing; they overtake each other, go back and are scaled, while leaders change,
- * proposals are lost and machines fail. The invariants hold at every entry; in the end both are
- * updated.
+ * Updates a stop-first and a start-first service to images that run, crash or are missing. Updates
+ * overlap with other updates, rollbacks and scaling, while leaders change, proposals are lost and
+ * machines fail. The invariants must hold at every log entry, and both services must finally
+ * converge.
  */
 class RollingUpdateSimTest {
   private static final int RUNS = 100;
@@ -73,7 +73,7 @@ class RollingUpdateSimTest {
     return story.seen;
   }
 
-  /** What is done in one run. */
+  /** One simulation run. */
   private static final class Story {
     private final Simulation world;
     private final Workload work;
@@ -162,7 +162,7 @@ class RollingUpdateSimTest {
           .forEach(status -> seen.merge(status.state(), 1, Integer::sum));
     }
 
-    /** A good update gets through, and everything is what it says. */
+    /** Checks that an update to a working image completes and that all tasks match the spec. */
     private void endWell(String name) {
       operator.update(
           name,

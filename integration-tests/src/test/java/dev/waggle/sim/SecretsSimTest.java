@@ -27,9 +27,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * A service whose tasks use a secret moves over the swarm, changes to another secret, has that
- * replaced, and goes, while machines fail: {@link SecretReach} holds at every message, and in the
- * end nobody knows a thing.
+ * Moves a service between nodes, switches and replaces its secret, and removes it, while machines
+ * fail. {@link SecretReach} must hold at every message, and finally no agent may have a secret.
  */
 class SecretsSimTest {
   private static final int RUNS = 8;

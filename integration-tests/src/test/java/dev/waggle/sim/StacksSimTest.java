@@ -40,7 +40,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A stack is deployed and rolled back while leaders die. Each edition marks all its objects. */
+/** Deploys and rolls back a stack while leaders die. Each object shows its stack file version. */
 class StacksSimTest {
   private static final int RUNS = 8;
   private static final int STEPS = 12;

@@ -173,7 +173,7 @@ class VolumesSimTest {
           () -> bad.stream().allMatch(name -> errors(name).contains("no answer")));
     }
 
-    /** Returns the worker that runs it. */
+    /** Starts the service "db" and returns the worker that runs it. */
     SimHost database() {
       work.managers().forEach(host -> operator.availability(host, Availability.PAUSE));
       volume("data", "single", "none");

@@ -8,7 +8,7 @@ import dev.waggle.arch.Layering;
 import dev.waggle.arch.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** The manager keeps to the layers. */
+/** Checks the manager's layering rules. */
 class ArchitectureTest {
   private static final JavaClasses MANAGER = Verdict.production("dev.waggle.manager");
 

@@ -12,7 +12,7 @@ import org.eclipse.microprofile.config.Config;
 import org.junit.jupiter.api.Test;
 
 class AgentConfigTest {
-  /** A configuration of plain texts; no implementation of MicroProfile is on this class path. */
+  /** Fakes the Config, since no MicroProfile implementation is on this class path. */
   static AgentConfig from(Map<String, String> texts) {
     Config config =
         (Config)

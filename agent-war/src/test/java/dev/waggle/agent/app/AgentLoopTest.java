@@ -77,7 +77,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole agent but for CDI: real processes, real files, HTTP to a manager of the test's. */
+/** Runs the whole agent without CDI: real processes, real files, and HTTP to a fake manager. */
 @EnabledOnOs(OS.LINUX)
 class AgentLoopTest {
   private final UsageMeter meter = new UsageMeter(new PlayedGauges(), Duration.ofMillis(200));
@@ -98,7 +98,7 @@ class AgentLoopTest {
 
   @BeforeEach
   void start() throws IOException {
-    // Tasks of a node that is root are nobody, and look for files here.
+    // If the node runs as root, its tasks run as "nobody" and need access to this directory.
     Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx--x--x"));
     manager = new TestManager('a');
     engine = new ProcessEngine(data.resolve("agent/tasks"), "boot-1");
@@ -330,7 +330,7 @@ class AgentLoopTest {
         new AssignmentSet(fence, 1, List.of(tasks), List.of(), List.of()));
   }
 
-  /** As when a class is loaded while the server closes the archive that it is in. */
+  /** This error occurs when a class is loaded while the server closes its archive. */
   @Test
   void an_error_ends_no_agent_for_good_and_the_managers_are_told() throws IOException {
     faults.add(new NoClassDefFoundError("zip file closed"));
@@ -692,6 +692,6 @@ class AgentLoopTest {
     manager.say(new ManagerMessage.Networks(fence(0, 9), true, NetworkTable.EMPTY, List.of()));
     manager.say(new ManagerMessage.Networks(fence(1, 6), false, NetworkTable.EMPTY, List.of()));
 
-    awaitSession(2); // it has no table that the change could be of
+    awaitSession(2); // the agent has no table to apply the change to
   }
 }

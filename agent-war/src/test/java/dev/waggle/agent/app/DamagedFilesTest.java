@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whatever becomes of one file of the agent while it is off, the containers of its tasks run on: it
- * neither stops one nor tells the managers that one has ended.
+ * Damages one file at a time while the agent is stopped. After a restart, the agent must neither
+ * stop a task's container nor report it as ended.
  */
 class DamagedFilesTest {
   private static final int BYTES_OF_EACH = 60;
@@ -58,7 +58,7 @@ class DamagedFilesTest {
     store.putRuntime("docker");
   }
 
-  /** As the first form was: without checksums, and the fence once. */
+  /** Writes format 1, which has no checksums and no copy of the fence. */
   private void writeFirstForm() throws IOException {
     write();
     Files.delete(data.resolve("agent/fence.copy.json"));
@@ -137,7 +137,7 @@ class DamagedFilesTest {
 
   private static final ManagerAddress MANAGER = new ManagerAddress(NODE, "10.0.0.1:2377");
 
-  /** What is done to the containers, and what ends are told, until the managers have spoken. */
+  /** Returns the container actions and reported task ends, through the first assignment set. */
   private static List<Object> whatBecomesOf(NodeTasks tasks) {
     Tick now = new Tick(0, TestTasks.THEN);
     Deque<Effect> effects = new ArrayDeque<>(tasks.disown(NODE, SWARM));

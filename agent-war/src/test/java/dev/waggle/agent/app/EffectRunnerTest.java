@@ -48,7 +48,7 @@ class EffectRunnerTest {
     begin();
   }
 
-  /** As a process does that finds what is in the store. */
+  /** Creates the runner from the stored tasks, as a restarted agent does. */
   private void begin() {
     effects =
         new EffectRunner(
@@ -142,7 +142,7 @@ class EffectRunnerTest {
     assertThat(engine.pulling).isEmpty();
   }
 
-  /** Its container may run, started when the disk took nothing: it is to be found, not given up. */
+  /** The container may have started while the disk was full, so the agent must look for it. */
   @Test
   void without_room_on_the_disk_tasks_that_it_knows_are_prepared() throws IOException {
     store.put(List.of(TASK));
@@ -174,7 +174,7 @@ class EffectRunnerTest {
     assertThat(engine.pulling).isEmpty();
   }
 
-  /** The engine lists it again and again until it has ended. */
+  /** The engine keeps listing an orphaned container until it has exited. */
   @Test
   void a_container_that_nobody_has_any_more_is_told_once_to_end_and_given_time() {
     NodeId former = new NodeId("f".repeat(25));

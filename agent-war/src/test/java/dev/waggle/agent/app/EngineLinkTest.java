@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** When the engine is asked about which container; the test is the loop. */
+/** Tests when each container is inspected. The test acts as the agent's loop. */
 class EngineLinkTest implements EngineLink.Listener {
   private static final Duration BUDGET = Duration.ofSeconds(60);
   private static final long LATER = 10_000_000;
@@ -202,7 +202,7 @@ class EngineLinkTest implements EngineLink.Listener {
     return link.absence().faults(List.of(), LATER).engineGone();
   }
 
-  /** As when the engine goes away again right after its start. */
+  /** This happens when the engine stops again right after starting. */
   @Test
   void a_watch_that_breaks_off_before_it_is_known_to_have_begun_is_followed_by_another() {
     engine.duringWatch = Runnable::run;
@@ -240,12 +240,12 @@ class EngineLinkTest implements EngineLink.Listener {
 
   @Override
   public void found(Set<TaskId> containers) {
-    // what is not a task of the node's is another test's
+    // orphaned containers are tested elsewhere
   }
 
   @Override
   public void foundBeside(SortedMap<NodeId, Set<TaskId>> containers) {
-    // and what is another node's, too
+    // containers of other nodes are tested elsewhere
   }
 
   @Override

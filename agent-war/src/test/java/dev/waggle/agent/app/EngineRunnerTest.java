@@ -70,7 +70,7 @@ class EngineRunnerTest {
     assertThat(engine.pulling).containsExactly(id(1));
   }
 
-  /** Only they know it if the file of the task was damaged. */
+  /** If the task's file was damaged, only the managers know the container id. */
   @Test
   void the_engine_is_told_which_container_the_managers_know() {
     LocalTask lost = local(1, TaskState.RUNNING, TaskState.RUNNING);
@@ -229,7 +229,7 @@ class EngineRunnerTest {
     assertThat(runner.trouble()).isEmpty();
   }
 
-  /** An image with much below a volume is copied while its container is made. */
+  /** Creating a container is slow if the engine copies much image data into a volume. */
   @Test
   void containers_that_take_long_to_make_keep_no_other_task_from_anything() {
     engine.creates = new CountDownLatch(1);

@@ -43,7 +43,7 @@ class GuardedEngineTest {
     assertThat(guarded.stop(TASK, AT_ONCE)).isPresent();
   }
 
-  /** The client's own limit does nothing there. */
+  /** The Docker client's own timeout has no effect on a unix socket. */
   @Test
   void an_engine_that_hangs_behind_its_socket_is_given_up_too(@TempDir Path directory)
       throws IOException {
@@ -59,7 +59,7 @@ class GuardedEngineTest {
     }
   }
 
-  /** The guards of the server put the class of what they broke off into the message. */
+  /** The server's fault tolerance interceptors put class names into their messages. */
   @Test
   void what_is_told_of_a_silent_engine_names_no_class() {
     assertThat(GuardedEngine.words(new TimeoutException("dev.waggle.EngineFailure$Temporary: no")))

@@ -44,7 +44,7 @@ class StartLimiterTest {
     await().atMost(BUDGET).until(turn::isDone);
   }
 
-  /** Those who wait, and have looked many times over, do not have their turn. */
+  /** Asserts that the starts are still blocked after many polls. */
   private static void assertWaiting(List<? extends Future<?>> limiter) throws InterruptedException {
     Thread.sleep(600);
     assertThat(limiter).noneMatch(Future::isDone);

@@ -55,7 +55,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a session tells reaches the loop while the session is this node's, and only then. */
+/** Checks that a session's events reach the loop only while it is the node's current session. */
 class SwarmLinkTest {
   private static final TaskStatus STATUS =
       TaskStatus.of(TestTasks.THEN, TaskState.PREPARING, "preparing");
@@ -125,7 +125,7 @@ class SwarmLinkTest {
         TestTasks.worker(MANAGER), Optional.of(new NodeCredentials("cert", "key", "ca")));
   }
 
-  /** The next thing that a session tells, not delivered yet. */
+  /** Returns the session's next event without delivering it. */
   private Runnable onItsWay() throws InterruptedException {
     return Optional.ofNullable(loop.poll(60, TimeUnit.SECONDS)).orElseThrow();
   }
@@ -274,7 +274,7 @@ class SwarmLinkTest {
         .containsExactly(TestTasks.id(1), TestTasks.id(2));
   }
 
-  /** As of a leader whose machine is off. */
+  /** This happens when the leader's machine is powered off. */
   @Test
   void a_report_without_an_answer_holds_up_none_of_the_next_session() throws InterruptedException {
     OneSession managers = new Forgetful();
@@ -451,7 +451,7 @@ class SwarmLinkTest {
     return HeartbeatCodec.parse(HeartbeatCodec.json(link.takeHeartbeat())).usage();
   }
 
-  /** Opens, tells a role and goes on for ever. */
+  /** Opens a session, sends a role and never ends the session. */
   private static class OneSession implements ManagerClient {
     @Override
     public SecretValue secretValue(LeaderRoute route, SecretValue.Wanted wanted) {

@@ -32,7 +32,7 @@ class UsageMeterTest {
     stuck.release(10_000);
   }
 
-  /** The kernel tells of task 0 only. */
+  /** Only task 0 has counters in the kernel. */
   private static Map<TaskId, ContainerStatus> tasks(int others) {
     return IntStream.rangeClosed(0, others)
         .boxed()

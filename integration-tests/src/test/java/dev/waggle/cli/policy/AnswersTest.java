@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The launcher cannot see the manager's records. Its own must read what those write. */
+/** The CLI cannot import the manager's records, so its own must parse their JSON. */
 class AnswersTest {
   private static <T> T read(Object written, Class<T> type) {
     return EngineJson.api().fromJson(EngineJson.api().toJson(written), type);

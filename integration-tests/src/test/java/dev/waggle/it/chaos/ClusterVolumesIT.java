@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Cluster volumes through the stock {@code docker}, with {@code tools/csi_plugin.py} on three
- * hosts. The first of them begins in a swarm of Docker's. Needs engine 23 or newer.
+ * hosts. The first host starts in a Docker swarm. Needs engine 23 or newer.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClusterVolumesIT {
@@ -230,7 +230,7 @@ class ClusterVolumesIT {
     swarm.faults().nodes().powerOff(1);
     awaitSaid("db", "may be in use on " + hosts.name(1) + ", which is down");
     assertThat(log("db")).content().hasLineCount(2);
-    Files.delete(storage.resolve("staged/id-db@n1")); // its mounts went with the power
+    Files.delete(storage.resolve("staged/id-db@n1")); // the power cut removed its mounts
     soon(() -> swarm.docker("node demote " + hosts.name(1)));
     soon(() -> swarm.docker("node rm " + hosts.name(1)));
     soon(() -> assertThat(log("db")).content().hasLineCount(3).contains(hosts.name(3)));

@@ -14,16 +14,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Fast when a machine is gone, patient when it only stumbles. */
+/** Checks that a dead machine is detected quickly, and a briefly stalled one is tolerated. */
 @ExtendWith(SharedSwarm.class)
 @Timeout(900)
 class DetectionFaultsIT {
   private static final String SILENT = "the machine has not answered for";
 
-  /** Well above what makes a dead machine Down, well below the grace of one that answers. */
+  /** Well above the timeout for a dead machine, well below the one for a reachable machine. */
   private static final Duration PAUSE = Duration.ofSeconds(15);
 
-  /** Of the leader, too: it must not hold its own pause against others when it wakes. */
+  /** Also pauses the leader, which must not mark other nodes Down when it resumes. */
   @Test
   void processes_that_stand_still_on_live_machines_lose_nothing(FaultSwarm swarm) throws Exception {
     Running running = Running.steady(swarm);
@@ -47,9 +47,9 @@ class DetectionFaultsIT {
   private enum Loss {
     POWER_OFF(SILENT),
     UNPLUG(SILENT),
-    /** A firewall that drops whatever comes. */
+    /** A firewall drops all incoming packets. */
     DROP(SILENT),
-    /** The process stands still for longer than grace. */
+    /** The process is frozen for longer than the grace period. */
     FREEZE("the machine is reachable, but Waggle on it has been silent for");
 
     private final String reason;
@@ -75,7 +75,7 @@ class DetectionFaultsIT {
     }
   }
 
-  /** What happens to managers elsewhere is left out, unless all is to be tried. */
+  /** Skips the faults that ManagerFaultsIT covers, unless all faults are requested. */
   static Stream<Loss> losses() {
     return ManagerFaultsIT.ALL ? Stream.of(Loss.values()) : Stream.of(Loss.DROP);
   }

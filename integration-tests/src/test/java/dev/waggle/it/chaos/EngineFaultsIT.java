@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The engine of one of two machines fails; what runs on the other one never notices. */
+/** The engine of one of two machines fails. Tasks on the other must be unaffected. */
 @Timeout(900)
 class EngineFaultsIT {
   private static final int FIRST = 1;
@@ -100,7 +100,7 @@ class EngineFaultsIT {
     anEngineCrashes(FAULTY, swarm);
   }
 
-  /** And is started again. */
+  /** Kills and restarts the engine of {@code host}. */
   static void anEngineCrashes(int host, FaultSwarm swarm) throws IOException {
     Running running = Running.steady(swarm);
     Map<Integer, Map<String, String>> before = running.processes(swarm.allBut(host));

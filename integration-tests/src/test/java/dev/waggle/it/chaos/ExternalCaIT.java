@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** One swarm's way to Debian's cfssl and back. Each scene begins where the last has ended. */
+/** Moves a swarm's CA to Debian's cfssl and back. Each test builds on the previous one. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
 class ExternalCaIT {
@@ -70,7 +70,7 @@ class ExternalCaIT {
     return swarm.on(host, "cd " + dir + "; " + line).strip();
   }
 
-  /** Output and errors, whether it works or not. */
+  /** Runs the waggle command and returns stdout and stderr, ignoring the exit code. */
   private static String waggle(int host, String words) {
     WaggleBuild build = Swarms.present();
     return sh(
@@ -132,7 +132,7 @@ class ExternalCaIT {
         .contains(swarm.docker(SETTINGS).replaceAll(pem, "PEM"));
   }
 
-  /** Waggle adds the reason. */
+  /** Expects Docker's recorded error message, followed by the reason that Waggle adds. */
   private static void refusedAsByDocker(String words) {
     String docker =
         recorded

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code make chaos}: a history for each size of swarm, under all kinds of fault. */
+/** {@code make chaos}: checks linearizability for each swarm size, under all kinds of fault. */
 class LinearizabilityIT {
   private static final long SEED = Plan.chosenSeed();
 

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Managers fail, singly and in pairs, while clients write through all of them. With {@code
- * -Dwaggle.faults=all} every kind of fault meets every other one, with names of kinds those each
- * other.
+ * -Dwaggle.faults=all} all pairs of fault kinds are tested. A list of kinds tests the pairs of
+ * those.
  */
 @ExtendWith(SharedSwarm.class)
 @Timeout(1800)
@@ -27,7 +27,7 @@ class ManagerFaultsIT {
   /** Whether every fault is to be tried, however long that takes. */
   static final boolean ALL = "all".equals(System.getProperty("waggle.faults"));
 
-  /** The kinds that meet each other. */
+  /** The fault kinds to combine in pairs. */
   private static final List<Fault> KINDS =
       Stream.of(System.getProperty("waggle.faults", "").split(","))
           .filter(name -> !name.isEmpty())
@@ -36,7 +36,7 @@ class ManagerFaultsIT {
                   name.equals("all") ? Stream.of(Fault.values()) : Stream.of(Fault.valueOf(name)))
           .toList();
 
-  /** All of them take an hour: {@code 2/3} tries the second third. */
+  /** Selects a shard, such as {@code 2/3}, since all pairs take an hour. */
   private static final String PART = System.getProperty("waggle.faults.part", "1/1");
 
   /** A fault of the leader, or of a follower. */
@@ -94,7 +94,7 @@ class ManagerFaultsIT {
     nothingIsLost(aimed(blows, swarm), swarm);
   }
 
-  /** Writes go on, as far as they can, while these machines are struck and after that. */
+  /** Injects the faults while clients write, and checks that no acknowledged write is lost. */
   static void nothingIsLost(Map<Integer, Fault> struck, FaultSwarm swarm) {
     Running running = Running.steady(swarm);
     List<Integer> healthy =
@@ -118,7 +118,7 @@ class ManagerFaultsIT {
     running.assertUntouched(before, 1);
   }
 
-  /** Faults by machine: a pair never strikes one machine twice. */
+  /** Assigns each fault to a different machine. */
   private static Map<Integer, Fault> aimed(List<Blow> blows, FaultSwarm swarm) {
     int leader = swarm.leader();
     List<Integer> followers =
@@ -128,7 +128,7 @@ class ManagerFaultsIT {
     return struck;
   }
 
-  /** Who can be served is; when too few are left, writes are refused and do not hang. */
+  /** Checks that writes succeed during one fault, and fail without hanging if quorum is lost. */
   private static void whileTheyLast(Map<Integer, Fault> struck, FaultSwarm swarm, Writers writers) {
     long silent = struck.values().stream().filter(fault -> !fault.leavesServed()).count();
     for (int host : swarm.managers()) {
@@ -159,7 +159,7 @@ class ManagerFaultsIT {
     allAreKilled(ALL ? orders(10) : orders(2), swarm);
   }
 
-  /** They are started in each of these orders. */
+  /** Kills all managers and restarts them, once for each given order. */
   static void allAreKilled(List<List<Integer>> orders, FaultSwarm swarm) {
     Running running = Running.steady(swarm);
     Map<Integer, Map<String, String>> before = running.processes(swarm.machines());

@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What containers and plugins find on one node. The second machine is their nameserver. */
+/** Tests DNS and API sockets of containers and plugins. Machine 2 is the nameserver. */
 @Timeout(600)
 class NamesAndSocketsIT {
   private static final String CREATE =
       "docker service create -d --no-resolve-image --stop-grace-period 0s ";
   private static final String OUTSIDE = "10.66.0.2";
 
-  /** It gives up before the engine has waited for a silent server. */
+  /** This lookup times out sooner than the engine does on an unresponsive nameserver. */
   private static final String QUICK_LOOKUP = " timeout 3 nslookup -type=a outside.test.";
 
   @AutoClose private static FaultSwarm swarm;
@@ -188,7 +188,7 @@ class NamesAndSocketsIT {
       assertThat(sh("docker info 2>&1")).doesNotContain("cannot rotate secrets");
       assertThat(sh("docker plugin inspect -f '{{.Settings.Env}}' vault")).contains("TOKEN=a=b c");
     } finally {
-      // Its socket's directory is outside of the machine's.
+      // The plugin's socket directory is outside the test host's directory.
       new Client(hosts.engineSocket(1)).docker("plugin rm -f vault");
     }
   }
@@ -198,7 +198,7 @@ class NamesAndSocketsIT {
     return sh("docker exec " + container(service) + " cat /run/secrets/state");
   }
 
-  /** It answers with its own address. */
+  /** Starts a nameserver that resolves outside.test to its own address. */
   private static void serveNames(String address) {
     on(
         2,

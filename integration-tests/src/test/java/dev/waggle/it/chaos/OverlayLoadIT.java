@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A service on three machines is asked without pause while things happen to it. */
+/** Sends continuous requests to a service on three machines during changes and faults. */
 @Timeout(1500)
 class OverlayLoadIT {
   private static final int PORT = 8080;
@@ -61,7 +61,7 @@ class OverlayLoadIT {
     soon(() -> assertThat(ALL).allMatch(host -> swarm.container(host, "web").isEmpty()));
   }
 
-  /** Asked at the port of every machine, and by name from a container. */
+  /** Sends requests to every published port, and by name from a container, during the event. */
   private static void nothingIsLost(Runnable event) {
     String run =
         "docker -H unix://"

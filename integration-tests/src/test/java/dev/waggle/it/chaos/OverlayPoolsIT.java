@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Networks with IPv6 and with several subnets on three engines, some imported from Docker. */
 @Timeout(600)
 class OverlayPoolsIT {
-  /** Answers with the address of its client, and its machine. */
+  /** An HTTP server that responds with the client's address and its own node. */
   private static final String SERVER =
       "sh -c 'mkdir /cgi-bin; printf \"#!/bin/sh\\necho; echo \\$REMOTE_ADDR $WHO\" >/cgi-bin/index.cgi; chmod +x /cgi-bin/*; exec httpd -f'";
 
@@ -42,7 +42,7 @@ class OverlayPoolsIT {
         List.of(
             "swarm init --advertise-addr " + hosts.address(1),
             "network create -d overlay --ipv6 --attachable auto",
-            // The machines lie between these two.
+            // The hosts' addresses lie between these two subnets.
             "network create -d overlay --attachable --subnet 10.60.0.0/29 --subnet 10.61.1.0/24 two",
             "run -d --name old --network auto traffic sleep 999")) {
       swarm.engine(1).docker(command).required();

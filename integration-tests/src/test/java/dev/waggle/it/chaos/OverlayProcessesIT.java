@@ -72,8 +72,8 @@ class OverlayProcessesIT {
   }
 
   /**
-   * From a copy that every user can read and none can write: {@code up} would spend a minute on a
-   * class archive. It ends with its machine.
+   * Runs {@code up} from a world-readable copy. The copy is read-only, or {@code up} would spend a
+   * minute on a class archive. The process ends with its test host.
    */
   private void up(String asUser, int nodes) {
     Path home = hosts.directory(1).resolve("u");
@@ -105,7 +105,7 @@ class OverlayProcessesIT {
     return tasks;
   }
 
-  /** A job on each node asks the service and the world, from its first moment on. */
+  /** Runs a global job that calls the service and an external host as soon as it starts. */
   private void askByName(String job, List<String> tasks) {
     Path answers = hosts.directory(1).resolve(job);
     swarm.on(1, "install -m 666 /dev/null " + answers);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Engines and machines stop as under systemd, beside a task that is slow to stop. */
+/** Stops engines and machines as systemd does, while a task is slow to stop. */
 @Timeout(900)
 class OverlayShutdownIT {
   private static final int PORT = 8080;

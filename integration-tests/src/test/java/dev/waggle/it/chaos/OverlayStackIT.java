@@ -198,7 +198,7 @@ class OverlayStackIT {
     assertThatThrownBy(() -> swarm.client(3).docker(run + "--ip 10.88.0.9 traffic true").required())
         .hasMessageContaining("Address already in use");
 
-    // One more than fit: the last gets the address of one that has ended, and so does the first.
+    // One container too many: the last reuses an exited one's address, as does job0 on restart.
     for (int i = 0; i < 13; i++) {
       Reply.answered(
           swarm

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What operators do to networks, in a swarm with a data path and a pool of their choice. */
+/** Tests network maintenance in a swarm with a custom data path and address pool. */
 @Timeout(1800)
 class OverlayUpkeepIT {
   private static final String DATA_PATH = "10.51.3.";
@@ -63,7 +63,7 @@ class OverlayUpkeepIT {
     Reply.answered(swarm.tryFrom(2, swarm.targets(8080, ALL)));
   }
 
-  /** The pool has 32 subnets: it runs dry unless they come back. */
+  /** The pool has 32 subnets, so it is exhausted unless they are released. */
   @Test
   void forty_deploys_and_removals_leave_nothing_behind() {
     swarm.docker("network create -d overlay common");
@@ -134,7 +134,7 @@ class OverlayUpkeepIT {
       assertThat(wire.end()).doesNotContain("clear");
     }
 
-    // By a default route the tunnel's packets would find another way.
+    // A default route would let packets leak out while the tunnel is down.
     swarm.on(2, "ip route add default via " + hosts.address(OUTSIDE));
     try (Background wire = swarm.sniff(2, "Z".repeat(16))) {
       String down = "ip link delete $(ip -br link | grep -o '^wt-[^ ]*'); ";

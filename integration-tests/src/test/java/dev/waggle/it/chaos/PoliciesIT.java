@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The stacks of the policies on three managers with an engine each, by the docker command. */
+/** Deploys stacks with policies through the docker CLI, on three managers with an engine each. */
 @Timeout(900)
 class PoliciesIT {
   @AutoClose private static StackUser user;
@@ -206,7 +206,7 @@ class PoliciesIT {
     assertThat(user.waggle("stack plan" + file)).contains("s_visitors").doesNotContain("s_api");
     assertThat(user.waggle("stack history s")).contains("Drift").doesNotContain("s_api");
 
-    // The file has no visitors, so each deploy sends them away.
+    // The stack file has 0 replicas of "visitors", so each deploy stops the load.
     List<String> tasks = user.ids("s_api");
     user.waggle("stack deploy --detach" + file);
     user.waggle("stack plan --exit-code" + file);

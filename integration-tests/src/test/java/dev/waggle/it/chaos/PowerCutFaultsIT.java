@@ -73,7 +73,7 @@ class PowerCutFaultsIT {
         .forEach(id -> swarm.delete(1, "/services/" + id));
   }
 
-  /** A file of the test's own on each disk shows that the cut is more than a kill. */
+  /** Cuts the power. An unsynced canary file on each disk shows that the cut loses data. */
   private void blackout(FaultSwarm swarm, String story) throws IOException {
     List<Path> canaries =
         swarm.managers().stream()

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * One case of each kind, on three machines with an engine each, all of them managers. The other
- * classes of this package go on from here.
+ * Tests one case of each kind of fault, on three managers with an engine each. The other classes in
+ * this package cover more cases.
  */
 @Timeout(600)
 class QuickFaultsIT {
@@ -44,8 +44,8 @@ class QuickFaultsIT {
   }
 
   /**
-   * Kills take too long, and these nodes have no clocks of their own: {@code make chaos} has both.
-   * The seed sends each of these faults to the leader, one at a time.
+   * Leaves kills (too slow) and clock faults (these nodes share a clock) to {@code make chaos}. The
+   * seed sends each of these faults to the leader, one at a time.
    */
   @Test
   @Timeout(1800)
@@ -80,7 +80,7 @@ class QuickFaultsIT {
     StacksIT.aFailedDeployIsRolledBack(swarm);
   }
 
-  /** A machine with containers: one that has joined anew gets none of those that run. */
+  /** Returns the machine with the most containers. A machine that rejoined may have none. */
   private static int busy() {
     return Running.steady(swarm).processes(swarm.machines()).entrySet().stream()
         .max(Comparator.comparingInt(there -> there.getValue().size()))

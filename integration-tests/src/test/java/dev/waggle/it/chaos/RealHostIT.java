@@ -22,8 +22,8 @@ import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The package on a booted Debian, under requests, through what a server does by itself. Each scene
- * runs alone, too. The harmless ones come first.
+ * Tests the package on a Debian VM under load, during routine system maintenance. Each test can
+ * also run alone. The least disruptive ones run first.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -220,7 +220,7 @@ class RealHostIT {
     }
   }
 
-  /** As dpkg does it. */
+  /** Replaces the file by renaming a copy over it, as dpkg does. */
   private void replace(String file) {
     guest.run("cp %1$s %1$s.new; mv %1$s.new %1$s".formatted(file));
   }
@@ -236,7 +236,7 @@ class RealHostIT {
     Reply.answered(atManager.end() + atGuest.end());
   }
 
-  /** Ends the requests. */
+  /** Stops the requests and reports how many were lost. */
   private static String count(Background requests) {
     List<Reply> replies = requests.end().lines().map(Reply::of).toList();
     return "lost %d of %d".formatted(replies.stream().filter(Reply::lost).count(), replies.size());

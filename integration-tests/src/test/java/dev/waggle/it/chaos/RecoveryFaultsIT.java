@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Managers that never come back, and what an operator does then. */
+/** Tests recovery from the permanent loss of managers. */
 @ExtendWith(SharedSwarm.class)
 @Timeout(900)
 class RecoveryFaultsIT {
@@ -68,7 +68,7 @@ class RecoveryFaultsIT {
     oneSurvives(swarm);
   }
 
-  /** A swarm of three managers is made anew by one of them; the two come back. */
+  /** One of three managers forces a new cluster. Then the other two come back. */
   static void oneSurvives(FaultSwarm swarm) throws Exception {
     Running running = Running.steady(swarm);
     Writers writers = Writers.start(swarm, "lost" + System.nanoTime());
@@ -137,7 +137,7 @@ class RecoveryFaultsIT {
         .contains(NO_LEADER);
   }
 
-  /** A single manager has nobody to ask whether it was paused itself. */
+  /** Pauses the only manager, which must detect its own pause without help from peers. */
   private static void theJudgeSleeps(FaultSwarm swarm, int judge) throws Exception {
     swarm
         .workers()

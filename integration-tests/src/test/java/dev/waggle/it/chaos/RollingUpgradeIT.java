@@ -24,14 +24,14 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(3600)
 class RollingUpgradeIT {
-  /** 1c6774b has no networks: it takes the service, and lets its tasks wait. */
+  /** Version 1c6774b has no networks: it accepts this service, but does not run its tasks. */
   private static final String PORTED =
       """
       {"Name":"ported","TaskTemplate":{"ContainerSpec":{"Image":"alpine",
        "Command":["busybox","httpd","-f","-p","8080","-h","/etc"]}},
        "Mode":{"Replicated":{"Replicas":2}},"EndpointSpec":{"Ports":[{"TargetPort":8080}]}}""";
 
-  /** Goes on until its input ends. */
+  /** Sends requests until stdin is closed. */
   private static final String LOAD =
       """
       while timeout 0.2 cat; [ $? = 124 ]; do for to in %s; do
@@ -101,7 +101,7 @@ class RollingUpgradeIT {
     for (int host : swarm.machines()) {
       swarm.nodes().end(host, "TERM");
       if (fromFirst) {
-        // Its gate forwards the 408 of a paused leader as a refusal.
+        // That version's gate forwards the 408 of a paused leader as a refusal.
         writers.excuseTimeouts(host);
       }
       swarm.nodes().install(host, Swarms.present());
@@ -120,7 +120,7 @@ class RollingUpgradeIT {
     }
   }
 
-  /** A stored link would stop managers from before the console, which the next step needs. */
+  /** A stored sign-in link would stop managers that predate the console, which are still needed. */
   private void checkConsole(FaultSwarm swarm) {
     boolean stored = hadConsole || replaced.containsAll(swarm.managers());
     for (int host : swarm.managers()) {
@@ -134,7 +134,7 @@ class RollingUpgradeIT {
     }
   }
 
-  /** After 1c6774b they begin with the last manager, while the worker still runs that version. */
+  /** From 1c6774b, networks start once all managers are upgraded, even with an old worker. */
   private void checkNetworks(FaultSwarm swarm) {
     boolean begun = !fromFirst || replaced.containsAll(swarm.managers());
     if (begun) {
@@ -156,7 +156,7 @@ class RollingUpgradeIT {
         .untilAsserted(() -> swarm.run(host, "sh", "-c", ask));
   }
 
-  /** Managers that lead are paused until one of that version does. */
+  /** Pauses each leader in turn until a manager of the wanted version leads. */
   private void letLead(FaultSwarm swarm, boolean present) {
     eventually(present ? "the present version leads" : "the released version leads")
         .until(
@@ -186,7 +186,7 @@ class RollingUpgradeIT {
     fresh.awaitOnly(swarm.machines(), 1);
   }
 
-  /** They go on with the data that they have. */
+  /** Kills and restarts all nodes, keeping their data. */
   private static void restartAll(FaultSwarm swarm) {
     swarm.machines().forEach(host -> swarm.nodes().signal(host, "KILL"));
     swarm.machines().forEach(host -> swarm.nodes().end(host, "KILL"));

@@ -90,7 +90,7 @@ class SecretDriversIT {
   @AfterAll
   static void stop() {
     if (swarm != null) {
-      // Its socket's directory is outside of the machine's.
+      // The plugin's socket directory is outside the test host's directory.
       ALL.forEach(host -> swarm.engine(host).docker("plugin rm -f vault"));
       swarm.on(1, "rm -f " + LEGACY);
       swarm.close();
@@ -113,7 +113,7 @@ class SecretDriversIT {
     return " --data-dir " + swarm.faults().nodes().dataDirectory(1);
   }
 
-  /** The plugin's request without its ids, what the task has, and the refusals. */
+  /** Returns the plugin's request without ids, the task's rendered values, and the errors. */
   private static List<Object> seen(Client client) {
     int host = swarm.hostOf("web");
     String request =

@@ -36,7 +36,7 @@ class StacksIT {
     user.reset();
   }
 
-  /** The scene that every full build plays. */
+  /** Every full build runs this scenario. */
   static void aFailedDeployIsRolledBack(FaultSwarm swarm) {
     StackCommand stack = new StackCommand(swarm, swarm.follower());
     try {
@@ -69,7 +69,7 @@ class StacksIT {
       stack.client().shell(docker).required();
       assertThat(user.ids("s_app s_agent")).isEqualTo(tasks);
 
-      // Now Waggle pins the image, and Docker must find the same.
+      // Now Waggle pins the image, and Docker must resolve the same digest.
       registry.push(2, 1);
       stack.run(0, variables, "deploy -c swarm.yaml s");
       List<String> newer = user.ids("-f desired-state=running s_app s_agent");

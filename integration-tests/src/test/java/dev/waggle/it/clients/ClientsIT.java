@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docker-java, docker-py and every docker command on the PATH; the commands deploy in turns. */
+/** Tests docker-java, docker-py and every docker CLI on the PATH. The CLIs take turns to deploy. */
 @Timeout(600)
 class ClientsIT {
   private static final String DEPLOY = "stack deploy --resolve-image never wiki ";
@@ -187,7 +187,7 @@ class ClientsIT {
         });
   }
 
-  /** The end of an update is a write, which would put a deploy out of sequence. */
+  /** Completing an update changes the version, so a concurrent deploy would be out of sequence. */
   private static void awaitUpdated() {
     soon(
         () ->

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The article answers on Waggle as on Docker. What was written is in {@code target/compat}, with
- * the logs of all nodes.
+ * Checks that the commands of {@link SeedArticle} give the same output on Waggle as on Docker.
+ * Transcripts and node logs are in {@code target/compat}.
  */
 class ArticleCompatIT {
   private static final Path RECORDING =

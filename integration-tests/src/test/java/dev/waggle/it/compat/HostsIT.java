@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the test hosts see of each other's files. If they saw all, no bind could fail in a test. */
+/** Tests the file isolation of test hosts. Without it, no bind mount could fail in a test. */
 class HostsIT {
   private static final Hosts HOSTS = Swarms.hosts("dirs", "10.39.0");
 
@@ -62,7 +62,7 @@ class HostsIT {
     assertSees(2, file, "synced");
   }
 
-  /** Both a program on the host and its engine. */
+  /** Asserts that both a process on the host and a bind mount see the content. */
   private static void assertSees(int host, Path file, String content) {
     assertThat(run(host, "cat " + file).required()).isEqualTo(content);
     assertThat(readBind(host, file).required()).isEqualTo(content);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class HostsTest {
   @TempDir Path temp;
 
-  /** The other run. */
+  /** Acts as a concurrent test run, in a second JVM. */
   public static void main(String[] arguments) {
     Hosts hosts = hosts(Path.of(arguments[0]));
     try {

@@ -84,7 +84,7 @@ class LaptopIT {
     assertThat(typed("curl -s localhost:8080")).contains("new");
   }
 
-  /** Without a leader, too: one of two managers is no majority. */
+  /** The takeover must work without a leader: one of two managers is no majority. */
   private void theOtherNodeTakesThePortOver() {
     String pid = typed("ss -Hltnp sport = 8080").replaceFirst("(?s).*pid=(\\d+).*", "$1");
     ProcessHandle holder = ProcessHandle.of(Long.parseLong(pid)).orElseThrow();

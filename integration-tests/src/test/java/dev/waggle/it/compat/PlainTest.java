@@ -14,7 +14,7 @@ class PlainTest {
         .isEqualTo("<short-id 1>  web\n<short-id 2>  db\n<short-id 1>  web");
   }
 
-  /** One id in fifty. */
+  /** One short id in fifty has no digit. */
   @Test
   void an_id_without_a_digit_is_one_in_the_first_column_of_a_table() {
     assertThat(plain.text("ID             NAME\nmensrcqajxqf   helloworld   alpine:latest"))
@@ -23,7 +23,7 @@ class PlainTest {
         .isEqualTo("ID | NAME\n<short-id 1> | helloworld | replicated");
   }
 
-  /** One full id in 3,400 has none either. */
+  /** One full id in 3,400 has no digit. */
   @Test
   void no_word_is_as_long_as_a_full_id() {
     assertThat(plain.text("abcdefghijklmnopqrstuvwxy *   vm-1")).isEqualTo("<id 1> *   host1");

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** One swarm and one browser for all scenes, since starting them takes longest. */
+/** All console tests share one swarm and one browser, since starting them is slow. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Timeout(900)
 class ConsoleIT {

@@ -34,7 +34,7 @@ class ConsolePictureIT {
   void a_service_grows_with_its_visitors(@TempDir Path dir)
       throws IOException, InterruptedException {
     Browser.assumeInstalled();
-    // The tasks of a root's node run as nobody.
+    // If the node runs as root, its tasks run as "nobody".
     Files.setPosixFilePermissions(dir, PosixFilePermissions.fromString("rwx--x--x"));
     String queue = dir.resolve("queue").toString();
     new Command(List.of("mkfifo", "-m", "666", queue), Map.of()).run().required();

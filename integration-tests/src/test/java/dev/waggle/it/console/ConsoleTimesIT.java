@@ -10,7 +10,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** {@code bench/console}: how long a person waits for the page. It asserts no time. */
+/** {@code bench/console}: measures the console's response times, without asserting them. */
 class ConsoleTimesIT {
   private static final int ROUNDS = 5;
 

@@ -27,8 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * What a node makes of requests that are wrong: Docker's status and words, nothing changed, no
- * stack trace in the log.
+ * Checks that invalid requests get Docker's status and message, change nothing, and log no stack
+ * trace.
  */
 @ExtendWith(SharedNode.class)
 @Timeout(600)
@@ -37,7 +37,7 @@ class BadInputIT {
       """
       {"Name":"%s","TaskTemplate":{"ContainerSpec":{"Image":"web"}},"Mode":{"Replicated":{"Replicas":0}}}""";
 
-  /** As many connections as the gate holds open at its API socket. */
+  /** The gate's connection limit on the API socket. */
   private static final int ROOM = 2_000;
 
   private final NodeProcess node;
@@ -63,7 +63,7 @@ class BadInputIT {
     assertThat(node.api().post("/services/create", SPEC.formatted(name)).status()).isIn(201, 409);
   }
 
-  /** All that is in the swarm, with the versions of all objects. */
+  /** Returns the swarm's state, including object versions. */
   private String everything() throws IOException {
     JsonNode swarm = node.api().get("/swarm").json();
     return swarm
@@ -133,7 +133,7 @@ class BadInputIT {
     assertThat(answer.headers()).containsEntry("content-type", "application/json");
   }
 
-  /** Managers without memory would end, all at once and again after each start. */
+  /** Otherwise all managers would run out of memory at once, and again after each restart. */
   @Test
   void more_tasks_than_the_managers_have_memory_for_are_refused() throws IOException {
     String spec = SPEC.formatted("big").replace("\"Replicas\":0", "\"Replicas\":90000");
@@ -146,7 +146,7 @@ class BadInputIT {
 
   @Test
   void an_ambiguous_prefix_is_refused_with_the_number_of_matches() throws IOException {
-    // One character more than two ids have in common is unique; none at all is in both.
+    // A prefix that two ids share is ambiguous. A longer one is unique.
     List<String> ids = node.api().get("/services").json().findValuesAsText("ID");
     String common = commonPrefix(ids);
     if (!common.isEmpty()) {

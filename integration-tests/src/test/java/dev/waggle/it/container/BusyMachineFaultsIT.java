@@ -27,7 +27,7 @@ class BusyMachineFaultsIT {
   private static final int BUSY_FOR_EACH_PROCESSOR = 8;
   private static final int WRITES = 30;
 
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only catches hangs. */
   private static final Duration PATIENCE = Duration.ofMinutes(25);
 
   private final List<Process> busy = new ArrayList<>();
@@ -106,7 +106,7 @@ class BusyMachineFaultsIT {
     return new UnixHttp(dir.resolve("waggle/up/" + number + "/waggle.sock"));
   }
 
-  /** Each is repeated until it is acknowledged, or its name is taken by the try before. */
+  /** Retries each create until it succeeds, or conflicts with its own earlier attempt. */
   private void write() {
     for (int i = 0; i < WRITES; i++) {
       UnixHttp node = node(1 + i % 3);

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Whether nodes take their classes from the archive that {@code bin/waggle prepare} made before
- * these tests. The JVM says nothing where it does not: a jar with another time is enough.
+ * Checks that nodes load classes from the archive made by {@code bin/waggle prepare}. The JVM
+ * silently ignores the archive if even a jar's timestamp differs.
  */
 @Timeout(600)
 class ClassArchiveIT {
@@ -52,8 +52,8 @@ class ClassArchiveIT {
   }
 
   /**
-   * The share of the classes of this package that were in the archive. Hidden ones cannot be, and
-   * what both applications have is in it once.
+   * Returns the fraction of the package's classes loaded from the archive. Hidden classes cannot be
+   * archived, and classes that both applications contain are archived only once.
    */
   private static double archived(List<String> loaded, String prefix) {
     List<String> named =

@@ -100,7 +100,7 @@ class EngineBreakerIT {
     return containers;
   }
 
-  /** As {@code docker node inspect} shows it. */
+  /** Returns the node's status as {@code docker node inspect} shows it. */
   private static JsonNode status() throws IOException {
     String id = node.api().get("/nodes").json().path(0).path("ID").asText();
     return node.api().get("/nodes/" + id).json().path("Status");

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Root's commands on a data directory in which another user decides what the names lead to. */
+/** Runs commands as root on a data directory in which another user can plant symlinks. */
 class ForeignDirectoryIT {
   private static final String TASK = "0123456789abcdefghijklmno";
 
-  /** Each scene has its own network and its own /run, where all its files are. */
+  /** Each test has its own network namespace and its own /run, which holds all its files. */
   private static final String SETTING =
       """
       mount -t tmpfs -o mode=755 scene /run && cd /run || exit

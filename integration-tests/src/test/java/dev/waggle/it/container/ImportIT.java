@@ -93,7 +93,7 @@ class ImportIT {
 
     assertThat(run(node.socket(), "--start").said())
         .contains("until host1 has joined, is active", "Still stopped: 4 services");
-    // What the plan's line does for an operator who has copied the data.
+    // Has the effect of the command that the plan tells the operator to run after copying data.
     JsonNode db = get("/services/shop_db");
     post(
         "/services/shop_db/update?version=" + db.at("/Version/Index"),
@@ -204,7 +204,7 @@ class ImportIT {
     }
   }
 
-  /** With {@code --apply}, in this JVM. */
+  /** Runs the import with {@code --apply}, in this JVM. */
   private static Ended run(Path socket, String... more) {
     List<String> arguments = new ArrayList<>(List.of("import", "--data-dir=" + socket.getParent()));
     arguments.addAll(List.of(more));

@@ -46,8 +46,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Three managers in Payara Micro, spoken to through their own sockets. They are started once, for
- * that takes longest; the tests that kill come last.
+ * Tests three managers in Payara Micro through their sockets. They start only once, since that is
+ * slow. Tests that kill managers run last.
  */
 @ExtendWith(ArquillianExtension.class)
 @RunAsClient
@@ -317,8 +317,8 @@ class ManagerClusterContainerIT {
       writers.forEach(writer -> NodeTrio.awaitMore(writer, 5));
       trio.awaitReachable(trio.nodes());
 
-      // From here on there is no majority without the one that came back: what is written now, and
-      // all that was written while it was dead, is in its log.
+      // From here on, a majority needs the restarted manager. So its log must hold the new writes
+      // and all those that it missed.
       MicroNode second = killTheLeader(writers);
       trio.start(second);
       trio.awaitReachable(trio.nodes());
@@ -329,7 +329,7 @@ class ManagerClusterContainerIT {
     assertOneHistory();
   }
 
-  /** Also of those that were killed in the middle of writing it, and had their log replayed. */
+  /** Asserts equal history on all managers, even those killed mid-write that replayed their log. */
   private static void assertOneHistory() {
     List<JsonNode> first = History.of(trio.nodes().get(0)).await("limit=1000", r -> !r.isEmpty());
     assertThat(first).extracting(row -> row.path("Key")).doesNotHaveDuplicates();
@@ -340,7 +340,7 @@ class ManagerClusterContainerIT {
     }
   }
 
-  /** Kills it and returns when writes through each of the others go on. */
+  /** Kills the leader and waits until writes succeed through each other manager. */
   private static MicroNode killTheLeader(List<ServiceWriter> writers) {
     MicroNode leader = trio.leader();
     trio.kill(leader);
@@ -366,7 +366,7 @@ class ManagerClusterContainerIT {
       assertThat(aside(damaged)).hasSize(1);
       assertThat(aside(damaged).get(0).resolve("entries")).hasBinaryContent(content);
 
-      // What is written now is written by a majority that needs the fresh copy.
+      // From here on, a majority needs the manager whose log was fetched again.
       MicroNode emptied = killTheLeader(writers);
       List<Path> before = aside(emptied);
       Trees.delete(emptied.dataDir().resolve("raft"));

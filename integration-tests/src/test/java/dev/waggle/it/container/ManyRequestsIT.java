@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A node that answers one client after the other, for months. */
+/** Checks that a node does not leak memory over many connections. */
 @ExtendWith(SharedNode.class)
 @Timeout(600)
 class ManyRequestsIT {

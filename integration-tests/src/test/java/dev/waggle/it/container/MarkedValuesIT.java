@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Searches all answers, rows and logs of a {@link MarkedSwarm} for its marks. */
+/** Searches all responses, history rows and logs for the canary values of {@link MarkedSwarm}. */
 @Timeout(900)
 class MarkedValuesIT {
   private static final int CONTEXT = 150;
@@ -38,7 +38,7 @@ class MarkedValuesIT {
       Pattern.compile(
           "/(services|tasks|configs|swarm|info|events|volumes|system/df|waggle/v1/tasks/\\{id}/explain|waggle/v1/services/\\{id}/compose|waggle/v1/stacks/\\{stack}/(export|revisions/.+))(/.*)?");
 
-  /** What is searched for every mark, and what only for those that nobody may read. */
+  /** Output that must contain no canary. The next map may contain those for administrators. */
   private final Map<String, String> open = new LinkedHashMap<>();
 
   private final Map<String, String> forAdministrators = new LinkedHashMap<>();
@@ -140,7 +140,7 @@ class MarkedValuesIT {
     }
   }
 
-  /** An operator's changes, carried out or refused, answer with no more than a viewer reads. */
+  /** Responses to an operator's changes, even errors, must reveal no more than a viewer may see. */
   private void operate(Caller operator) throws IOException {
     for (String service : List.of("paused", "start")) {
       for (String change : List.of("{'Rollback':true}", "{'Force':true}", "{'Replicas':0}")) {
@@ -175,7 +175,7 @@ class MarkedValuesIT {
     return found.group(1);
   }
 
-  /** The agent keeps the specs of its tasks, so that it can go on without a manager. */
+  /** Skips the agent's files, which hold task specs so that it can run without a manager. */
   private void readFiles(NodeProcess node) throws IOException {
     int round = open.containsKey("output 0") ? 1 : 0;
     open.put("output " + round, node.said());

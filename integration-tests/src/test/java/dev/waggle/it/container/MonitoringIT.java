@@ -93,7 +93,7 @@ class MonitoringIT {
     }
   }
 
-  /** A rule that names no metric never fires, and nothing says so. */
+  /** An alert rule on a missing metric silently never fires. */
   private static void hasAllThatRulesAndHandbookName(String scrape) throws IOException {
     String handbook = Files.readString(ROOT.resolve("docs/monitoring.md"));
     List<String> served = names("(?m)(?<=^|^# TYPE )waggle_\\w+", scrape);
@@ -153,7 +153,7 @@ class MonitoringIT {
         HttpResponse.BodyHandlers.ofString());
   }
 
-  /** What it says of the machine is not this test's business. */
+  /** Returns doctor's output. Ignores the exit code, which depends on the machine. */
   private static String doctor(NodeProcess node) throws IOException {
     return output(
         NodeProcess.builder("doctor", "--data-dir", node.data().toString(), "--runtime", "process")

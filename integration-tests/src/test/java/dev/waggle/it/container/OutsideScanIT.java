@@ -27,20 +27,20 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What somebody finds who tries every open port of a manager, and every file in its directory: no
- * answer without the socket or the right certificate, no secret in the clear.
+ * Scans a manager's open ports and files. Requests must need the socket or a valid certificate, and
+ * no file may hold a plaintext secret.
  */
 @ExtendWith(SharedNode.class)
 @Timeout(600)
 class OutsideScanIT {
-  /** To whoever says that it hands on what somebody else asked, and is no manager. */
+  /** The error for a forwarded request whose sender is not a manager. */
   private static final String NO_MANAGER =
       "the request was forwarded by a node that is no longer a manager: use another manager";
 
   /** A canary: credentials for a registry, which a node must keep and nobody may read. */
   private static final String CREDENTIALS = "eyJwYXNzd29yZCI6ImNhbmFyeS1vZi1hLXJlZ2lzdHJ5In0=";
 
-  /** How every private key of the curve begins that is written without encryption (RFC 5208). */
+  /** The prefix of an unencrypted EC private key in PKCS #8 (RFC 5208). */
   private static final byte[] KEY_DER = {
     0x30,
     (byte) 0x81,
@@ -61,7 +61,7 @@ class OutsideScanIT {
     0x01
   };
 
-  /** Method and path of what is open to managers or to the node's own socket only. */
+  /** Routes that are open only to managers or on the node's own socket. */
   private static final List<String> ROUTES =
       List.of(
           "GET /_ping",
@@ -99,7 +99,7 @@ class OutsideScanIT {
           "POST /containers/create",
           "POST /containers/prune");
 
-  /** What only the gate may say; here somebody else says it. */
+  /** Forged copies of the headers that only the gate may set. */
   private static final String FORGED =
       "X-Waggle-Gate: 0000000000000000000000000000000000000000000000000000000000000000\r\n"
           + "X-Waggle-Caller: local uid=0 pid=1\r\n"
@@ -158,7 +158,7 @@ class OutsideScanIT {
     assertThat(node.swarm().path("ID")).isEqualTo(swarm.path("ID"));
   }
 
-  /** Nothing, or an answer that says no and names nothing of the swarm's. */
+  /** Returns true for no HTTP response, or for an error that reveals nothing about the swarm. */
   private boolean isRefusal(String said) {
     return said.isEmpty()
         || !said.startsWith("HTTP/")
@@ -315,7 +315,7 @@ class OutsideScanIT {
     }
   }
 
-  /** Whatever the node has written, on the console too. */
+  /** Returns all files that the node wrote, including its console output. */
   private List<Path> files() throws IOException {
     try (Stream<Path> files = Files.walk(node.data())) {
       return Stream.concat(Stream.of(node.console()), files)

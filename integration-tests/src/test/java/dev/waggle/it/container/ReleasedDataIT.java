@@ -28,13 +28,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What released versions stored opens whole, by itself: {@code bin/waggle} takes up the directories
- * that a version left behind after a clean stop. Beside them are that version's own answers about
- * them. Their certificates end after 90 days, and are renewed by then.
+ * Checks that {@code bin/waggle} starts on the data directories that released versions left after a
+ * clean stop, and compares its responses with those recorded from each version. The stored
+ * certificates expire after 90 days and are then renewed.
  */
 @Timeout(900)
 class ReleasedDataIT {
-  /** Only turns a hang into a failure. */
+  /** A generous timeout that only catches hangs. */
   private static final Duration PATIENCE = Duration.ofMinutes(6);
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -42,7 +42,7 @@ class ReleasedDataIT {
   /** The address of the manager whose state has format 4. */
   private static final String ADDRESS = "10.91.0.1";
 
-  /** A network and processes of its own: the ports are stored, and the tasks end with the test. */
+  /** Own network and PID namespaces: the stored ports must be free, and tasks end with the test. */
   private static final List<String> APART =
       List.of(
           "unshare",
@@ -94,8 +94,8 @@ class ReleasedDataIT {
       assertThat(dir.resolve("waggle/up/" + node + "/history"))
           .isDirectoryNotContaining("glob:**.damaged-*");
     }
-    // The third node is paused. Two services wait for a constraint, unless ported has only waited
-    // for ingress.
+    // The third node is paused. Two services have an unmet constraint, except in the version
+    // without networks, where "ported" only waited for ingress.
     Map<String, Integer> running = new TreeMap<>();
     stored(version, "services").forEach(one -> running.put(one.at("/Spec/Name").asText(), 0));
     running.putAll(Map.of("hello", 10, "web", 4, "all", 2, "ported", networks ? 0 : 1));
@@ -106,7 +106,7 @@ class ReleasedDataIT {
 
   /**
    * One manager with an enlarged ingress, whose standalone containers have addresses from the
-   * leader. Its engine is gone, so nothing gives them back. {@code KeptBackupsTest} has its backup.
+   * leader. Its engine is gone, so nothing releases them. {@code KeptBackupsTest} has its backup.
    */
   @Test
   void a_state_of_format_4_is_all_there() throws Exception {
@@ -232,7 +232,7 @@ class ReleasedDataIT {
     }
   }
 
-  /** Without what a manager writes when it opens a swarm. Stored virtual IPs must stay. */
+  /** Removes the fields that a manager updates at startup. Stored virtual IPs must not change. */
   private static JsonNode comparable(JsonNode answer, boolean networks) {
     Iterable<JsonNode> objects = answer.isArray() ? answer : List.of(answer);
     objects.forEach(object -> ((ObjectNode) object).remove(List.of("Version", "UpdatedAt")));
@@ -244,7 +244,7 @@ class ReleasedDataIT {
     return answer;
   }
 
-  /** The certificate of a client that was valid then expires one day. */
+  /** Ignores expiry, since the recorded client certificates will expire one day. */
   private static String timeless(JsonNode clients) {
     return clients.toString().replace("\"expired\"", "\"valid\"");
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the manual tells somebody to type who is not on a manager. */
+/** Runs the manual's commands for remote access to a manager. */
 @ExtendWith(SharedNode.class)
 @Timeout(600)
 class RemoteAccessIT {
@@ -109,7 +109,7 @@ class RemoteAccessIT {
     assertThat(node.api().get("/waggle/v1/openapi").json().path("paths").has("/services")).isTrue();
   }
 
-  /** The server is started for each connection and has no port. */
+  /** sshd is started for each connection and listens on no port. */
   @Test
   void ssh_reaches_the_node_by_the_context_of_the_user_there() throws IOException {
     Hosts.assumeInstalled("ssh", "sshd");

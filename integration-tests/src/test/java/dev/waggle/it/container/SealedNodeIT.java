@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** In the real server the agent is another application, which gets a key that is in no file. */
+/** Tests autolock in the real server, where the agent's WAR must get the key from memory. */
 @ExtendWith(SharedNode.class)
 class SealedNodeIT {
   @Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What keeps a node from starting: one clear line, the right exit status, no process left. */
+/** A failed start must print one clear line, exit with the right status and leave no process. */
 @ExtendWith(SharedNode.class)
 @Timeout(600)
 class StartUpFailuresIT {
@@ -146,7 +146,7 @@ class StartUpFailuresIT {
     return start(all.toArray(String[]::new));
   }
 
-  /** Runs the script to its end; nothing may be left of it. */
+  /** Runs the script until it exits, and checks that it leaves no process. */
   private End start(String... options) throws IOException, InterruptedException {
     List<String> arguments = new ArrayList<>(List.of("node"));
     arguments.addAll(List.of(options));

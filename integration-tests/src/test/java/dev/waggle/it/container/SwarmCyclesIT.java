@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A node that makes and leaves one swarm after the other is as fresh after the last as before. */
+/** Checks that a node leaks nothing when it repeatedly creates and leaves swarms. */
 @ExtendWith(SharedNode.class)
 @Timeout(600)
 class SwarmCyclesIT {
@@ -31,9 +31,7 @@ class SwarmCyclesIT {
   private static final int CYCLES = 20;
   private static final Duration QUICK = Duration.ofSeconds(60);
 
-  /**
-   * What a membership consists of: as many of each after the last cycle as after the first ones.
-   */
+  /** Classes whose instance counts must not grow after the warm-up cycles. */
   private static final List<String> PARTS =
       List.of(
           "dev.waggle.manager.app.manager.ManagerRuntime",
@@ -46,7 +44,7 @@ class SwarmCyclesIT {
           "jdk.internal.net.http.HttpClientImpl",
           "java.lang.Thread");
 
-  /** The keeper of networks deletes these, on its own thread. */
+  /** NetworkKeeper deletes these files asynchronously. */
   private static final List<String> OF_A_MEMBER = List.of("agent/tunnel.key", "agent/network.json");
 
   @Test
@@ -59,7 +57,7 @@ class SwarmCyclesIT {
     Set<Integer> ports = settled(() -> ports(node));
     assertThat(ports).isNotEmpty();
     Set<String> files = settled(() -> files(node));
-    OF_A_MEMBER.forEach(files::remove); // a keeper that lags may make them once more
+    OF_A_MEMBER.forEach(files::remove); // a lagging NetworkKeeper may recreate them
     Heap heap = Heap.of(node);
     int threads = threads(node);
     int stackTraces = node.stackTraces().size();
@@ -72,7 +70,7 @@ class SwarmCyclesIT {
         .untilAsserted(() -> assertThat(ports(node)).isEqualTo(ports));
     await("files like before")
         .atMost(Duration.ofMinutes(2))
-        .ignoreException(UncheckedIOException.class) // of a file that goes while they are listed
+        .ignoreException(UncheckedIOException.class) // a file may vanish during the listing
         .untilAsserted(() -> assertThat(files(node)).isEqualTo(files));
     await("threads like before, " + threads)
         .atMost(Duration.ofMinutes(2))
@@ -94,11 +92,11 @@ class SwarmCyclesIT {
       assertThat(node.api().get("/services").status()).isEqualTo(503);
       quickest = Math.min(quickest, System.nanoTime() - begin);
     }
-    // What always waits for something slows each of them, a busy machine only some.
+    // A needless wait slows every cycle, while a busy machine slows only some.
     assertThat(Duration.ofNanos(quickest)).as("the quickest cycle").isLessThan(QUICK);
   }
 
-  /** A first check may find a port or a file that is about to go. */
+  /** Waits for a stable result, since a port or file may be about to disappear. */
   private static <T> T settled(Callable<T> check) {
     AtomicReference<T> last = new AtomicReference<>();
     return await("no more changes")
@@ -108,7 +106,7 @@ class SwarmCyclesIT {
         .until(check, now -> now.equals(last.getAndSet(now)));
   }
 
-  /** On its own thread, soon after the node: its fence is the last that it forgets. */
+  /** The agent leaves asynchronously after the node, and deletes its fence last. */
   private static void awaitAgentLeft(NodeProcess node) {
     Path fence = node.data().resolve(AgentDirectory.NAME).resolve(AgentDirectory.FENCE);
     await("the agent has left, too")
@@ -129,7 +127,7 @@ class SwarmCyclesIT {
     return new TreeSet<>(ListeningPorts.of(node.pid()).keySet());
   }
 
-  /** Without the server's own temporary files and its log's numbers. */
+  /** Lists the node's files, except temporary files and logs. */
   private static Set<String> files(NodeProcess node) throws IOException {
     Path data = node.data();
     try (Stream<Path> files = Files.walk(data)) {
@@ -140,7 +138,7 @@ class SwarmCyclesIT {
     }
   }
 
-  /** Those of which there are more now; a spare thread or two may come and go. */
+  /** Returns the classes whose instance counts grew. Tolerates three extra threads. */
   private static Map<String, Long> more(Map<String, Long> now, Map<String, Long> before) {
     Map<String, Long> more = new TreeMap<>();
     now.forEach(

@@ -90,7 +90,7 @@ class DataIT {
     manager.run("docker stack rm diary");
   }
 
-  /** Every machine has them, so that a task on the wrong one would run. */
+  /** Imports the images on every machine, so that a misplaced task would run. */
   private static void importImages(Hosts hosts) {
     Path tree = hosts.directory(1).resolve("postgres.tar");
     Command.of("tools/postgres-tree", tree.toString()).run().required();
@@ -158,7 +158,7 @@ class DataIT {
     check("a drain");
   }
 
-  /** Nobody can know meanwhile that the box lacks the volume of a new stack. */
+  /** While the box is off, the managers cannot know whether it has a new stack's volume. */
   private void cutPower() {
     swarm.nodes().powerOff(BOX);
     try {

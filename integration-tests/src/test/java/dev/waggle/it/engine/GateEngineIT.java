@@ -84,7 +84,7 @@ class GateEngineIT {
     engine.importBusybox(IMAGE);
   }
 
-  /** The manager's part: what the docker command asks before anything else. */
+  /** Fakes the manager for the docker CLI's initial requests. */
   private static void serve(HttpExchange exchange) throws IOException {
     boolean ping = exchange.getRequestURI().getPath().equals("/_ping");
     String version = exchange.getRequestHeaders().getFirst("X-Waggle-Api-Version");
@@ -220,7 +220,7 @@ class GateEngineIT {
       while (!first.isDone()) {
         docker.run(container("true"));
       }
-      // Whichever came first when the client began to listen: another container is under way then.
+      // The first event may be of any kind, depending on when the client subscribed.
       assertThat(first.get()).containsPattern(" container \\w+ [0-9a-f]{64} ");
     } finally {
       events.destroyForcibly();
@@ -253,7 +253,7 @@ class GateEngineIT {
     assertThat(docker.run("volume", "ls", "-q").text()).isEqualTo("kept\n");
   }
 
-  /** A node that leads itself. */
+  /** Reports this node as the leader. */
   private static final class Alone implements LeaderView {
     @Override
     public Optional<Leader> leader() {

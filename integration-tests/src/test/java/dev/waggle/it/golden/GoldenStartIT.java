@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The recorded calls that every build plays: from the first up to the errors of services. */
+/** Replays the first sections of the recorded calls, through service errors, in every build. */
 class GoldenStartIT {
   @TestFactory
   Stream<DynamicTest> waggle_answers_as_recorded() throws Exception {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Recordings are spoiled one way at a time: no mask and no list may hide it. */
+/** Corrupts recordings one change at a time. No mask or allowlist may hide the change. */
 class JudgeTest {
   private final Judge judge = new Judge();
 

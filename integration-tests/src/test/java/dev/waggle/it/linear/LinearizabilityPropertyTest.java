@@ -52,7 +52,7 @@ class LinearizabilityPropertyTest {
     return moved;
   }
 
-  /** The definition. A call of unknown outcome that had no effect comes last. */
+  /** Checks linearizability by brute force. An unanswered call without effect is ordered last. */
   private static boolean someOrderFits(ConfigModel state, List<Call> left) {
     for (Call call : left) {
       boolean late =

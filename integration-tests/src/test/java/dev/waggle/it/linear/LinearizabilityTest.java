@@ -37,18 +37,18 @@ class LinearizabilityTest {
     return Response.showing(List.of(configs));
   }
 
-  /** A call after all others, but for those {@link #throughout}. */
+  /** Adds a call that follows all earlier ones, except those added by {@link #throughout}. */
   private void then(Request request, Response response) {
     long began = 10L * history.size();
     history.add(new Call(0, 1, 0, began, began + 1, request, response));
   }
 
-  /** A call that overlaps all that follow. */
+  /** Adds a call that overlaps all later ones. */
   private void throughout(Request request, Response response) {
     history.add(new Call(1, 1, 0, 10L * history.size(), 10_000, request, response));
   }
 
-  /** All was well so far, and this call is the proof of an anomaly. */
+  /** Asserts that the history is linearizable so far, but not with this call added. */
   private void cannotFollow(Request request, Response response) {
     assertLinearizable();
     then(request, response);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The EAR's life on a server that runs as root beside an engine: one test for each server. */
+/** Deploys and undeploys the EAR on each application server, as root and with an engine. */
 class AppServersIT {
   private final Hosts hosts = new Hosts(Machine.TOOL, "was", "10.71.0", Path.of("/tmp/was-hosts"));
   private final Machine machine = new Machine(hosts, 1, 0);

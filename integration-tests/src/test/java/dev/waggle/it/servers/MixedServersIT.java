@@ -69,7 +69,7 @@ class MixedServersIT {
     servers.forEach(server -> Web.awaitAt(server.machine));
   }
 
-  /** The first server leads. */
+  /** Forms the swarm and returns its leader, the first server's machine. */
   private Machine form() {
     started = true;
     hosts.up(PLAIN);
@@ -87,7 +87,7 @@ class MixedServersIT {
     String join =
         "swarm join --token %s %s:2377"
             .formatted(first.docker("swarm join-token -q manager"), first.address());
-    // On a busy machine a join goes on after its answer.
+    // On a busy machine a join may time out and continue in the background.
     servers.stream().skip(1).forEach(server -> new Client(server.machine.socket()).docker(join));
     new Client(plain.socket(PLAIN)).docker(join);
     awaitWhole(first);

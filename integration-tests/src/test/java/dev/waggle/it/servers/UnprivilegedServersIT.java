@@ -94,13 +94,13 @@ class UnprivilegedServersIT {
 
     server.undeploy();
     if (server instanceof Payara) {
-      before.assertClosed(); // its monitoring keeps the stack traces of all threads of its start
+      before.assertClosed(); // Payara's monitoring retains the startup threads' stack traces
     } else {
       before.assertRestored();
     }
   }
 
-  /** The log says why, the server lives on, and the next deployment can take the directory. */
+  /** Checks that a failed deployment logs why, leaves the server up and frees the directory. */
   private void refused(AppServer server, Map<String, String> settings, String why) {
     server.set(settings);
     server.untilLogged(why, server::submit);

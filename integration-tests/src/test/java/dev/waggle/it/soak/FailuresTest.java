@@ -14,7 +14,7 @@ class FailuresTest {
   private static final long FAILOVER = 100 + Outage.FAILOVER.toSeconds();
   private static final long RECOVERY = 200 + Outage.RECOVERY.toSeconds();
 
-  /** Struck at second 100, and healed at 200. */
+  /** Returns a fault that starts at second 100 and ends at second 200. */
   private static Episode fault(boolean database, long end) {
     return new Episode(
         "fault", at(90), at(end), Optional.of(new Outage(STRUCK, database, at(100), at(200))));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What real managers without a leader learn of each other, and that their advice works. */
+/** Tests the recovery advice of real managers without a leader, and that following it works. */
 class AdviceIT {
 
   private static final Duration PATIENCE = Duration.ofMinutes(2);

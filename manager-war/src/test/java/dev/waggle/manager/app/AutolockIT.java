@@ -75,7 +75,7 @@ class AutolockIT {
     return swarm.leader().state().cluster().orElseThrow().bookkeeping().unlockKey().orElse("");
   }
 
-  /** As the docker command does it: an update, and then the key is fetched. */
+  /** Updates the swarm and then fetches the unlock key, as the docker CLI does. */
   private String rotated(boolean on) {
     updated(on);
     return on ? fetched() : "";

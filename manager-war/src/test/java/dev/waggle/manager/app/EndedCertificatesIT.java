@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A swarm that was off until its certificates had ended comes back by itself. */
+/** A swarm that was off until its certificates expired must recover automatically. */
 class EndedCertificatesIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 

@@ -47,8 +47,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A certificate of a manager counts as long as its node is one, by a state that may be old; so does
- * what the node says of itself.
+ * Checks that a manager certificate is accepted, and a node reports itself as a manager, only while
+ * the node is a manager in the local state, which may be stale.
  */
 class FormerManagerIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -126,7 +126,7 @@ class FormerManagerIT {
     assertThat(other.local().controlAvailable()).isFalse();
   }
 
-  /** Between the eviction of its voter and the certificate that makes it a worker. */
+  /** Covers the time between removal from the voters and receiving a worker certificate. */
   @Test
   void a_manager_that_the_others_take_for_a_worker_already_says_that_it_is_none() {
     swarm.wanted(other.id(), Role.WORKER);
@@ -148,7 +148,7 @@ class FormerManagerIT {
     assertThat(other.identity().orElseThrow().role()).isEqualTo(Role.MANAGER);
   }
 
-  /** By its own state, while it still follows the leader that refuses what it hands on. */
+  /** Returns whether the node's own state lists it as a worker while it still follows a leader. */
   private boolean isTakenForWorker() {
     return other
         .current()
@@ -203,7 +203,7 @@ class FormerManagerIT {
     back.close();
     for (int renewals = 0; renewals < 2; renewals++) {
       Optional<NodeCredentials> before = other.home().credentials();
-      Swarm.tell(other, Role.WORKER); // it asks, and stays what it is
+      Swarm.tell(other, Role.WORKER); // renews, but keeps its role
       Awaitility.await().atMost(PATIENCE).until(() -> !other.home().credentials().equals(before));
     }
     other.close();
@@ -303,7 +303,7 @@ class FormerManagerIT {
         .orElseThrow();
   }
 
-  /** As a learner, which is given the whole log. */
+  /** Joins the Raft group as a learner, which receives the whole log. */
   private void entersLog(SSLContext shown) throws IOException {
     NodeIdentity led = leader.identity().orElseThrow();
     RaftConfig config =

@@ -41,8 +41,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every change of a node's membership, killed after each of its steps and taken up by the next
- * process: real directories, TLS, gates and logs on loopback.
+ * Kills a node after each step of every membership change, and checks that a restart resumes the
+ * change. Uses real directories, TLS, gates and logs on loopback.
  */
 class MembershipKillIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -52,7 +52,7 @@ class MembershipKillIT {
   private final Set<Step> killedAfter = EnumSet.noneOf(Step.class);
   private Path dir;
 
-  /** One under the class path's own temp directory would be too long for a socket. */
+  /** Uses a short path, since the length of a unix socket path is limited. */
   @BeforeEach
   void directory() throws IOException {
     dir = Files.createTempDirectory("wgl");
@@ -83,9 +83,9 @@ class MembershipKillIT {
     return founder;
   }
 
-  /** One kill of the change, or its whole course; what is checked holds in both cases. */
+  /** One run of a change. Its assertions must hold whether or not the node is killed. */
   private interface Scenario {
-    /** Runs the change on a node that dies after so many steps; whether it died. */
+    /** Runs the change, killing the node after {@code steps} steps. Returns whether it died. */
     boolean run(int steps) throws Exception;
   }
 
@@ -121,7 +121,7 @@ class MembershipKillIT {
           return false;
         }
       } catch (TimeoutException e) {
-        // neither yet
+        // still running
       } catch (ExecutionException e) {
         if (node.dead().getCount() != 0) {
           throw e;
@@ -331,7 +331,7 @@ class MembershipKillIT {
         Step.SETTLED);
   }
 
-  /** Killed after it had begun, and then its cluster port is taken: nobody ever heard of it. */
+  /** The node is killed early, and its port is taken at restart. No peer saw the new epoch. */
   @Test
   void a_new_life_that_cannot_begin_leaves_everything_as_it_was() throws Exception {
     LoopbackNode lost = founder();
@@ -358,7 +358,7 @@ class MembershipKillIT {
     awaitAlone(again);
   }
 
-  /** It would be lost if the new life could not begin after all. */
+  /** An acknowledged write would be lost if the new epoch were rolled back. */
   @Test
   void nothing_is_acknowledged_before_the_new_life_is_certain() throws Exception {
     LoopbackNode node = founder();
@@ -374,7 +374,7 @@ class MembershipKillIT {
     assertThat(after.current().read().services().size()).isEqualTo(1);
   }
 
-  /** Left unended it would begin once more at some later start, without those that joined it. */
+  /** Otherwise a later start would force the cluster again, dropping managers that joined since. */
   @Test
   void a_new_life_whose_end_is_not_written_down_is_ended_as_soon_as_that_can_be() throws Exception {
     LoopbackNode node = founder();

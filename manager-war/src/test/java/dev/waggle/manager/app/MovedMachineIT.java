@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node whose machine has other addresses than it had, or than it says. */
+/** Tests a node whose machine's addresses differ from the stored or advertised ones. */
 class MovedMachineIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -37,7 +37,7 @@ class MovedMachineIT {
   private Path dir;
   private Optional<LoopbackNode> node = Optional.empty();
 
-  /** One under the class path's own temp directory would be too long for a socket. */
+  /** Uses a short path, since the length of a unix socket path is limited. */
   @BeforeEach
   void directory() throws IOException {
     dir = Files.createTempDirectory("wgl");
@@ -69,7 +69,7 @@ class MovedMachineIT {
         .until(() -> manager.local().state() == State.ACTIVE && manager.current().thisNodeLeads());
   }
 
-  /** As if all had been done at an address that the machine does not have any more. */
+  /** Rewrites the node's stored addresses, as if its machine used to have {@code host}. */
   private static void haveBeenAt(String host, LoopbackNode self) {
     NodeIdentity identity = self.identity().orElseThrow();
     Listeners listeners = identity.listeners();

@@ -45,7 +45,7 @@ class RemoteClientsIT {
         LoopbackNode worker = new LoopbackNode(dir.resolve("c"), "c").start()) {
       first.init(false);
       SSLContext anna = add(first, "anna", "swarm.example.org");
-      // Nodes meet the certificate with the names from here on.
+      // From here on, joining nodes see the server certificate with the added names.
       second.join(first, Role.MANAGER);
       worker.join(first, Role.WORKER);
       for (LoopbackNode manager : List.of(first, second)) {

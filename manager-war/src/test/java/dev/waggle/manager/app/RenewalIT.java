@@ -79,7 +79,7 @@ class RenewalIT {
       node.dieAfter(Integer.MAX_VALUE);
       assertThat(shown(node)).isEqualTo(certificate(before));
 
-      Swarm.tell(node, Role.WORKER); // which the leader does not confirm: it says manager again
+      Swarm.tell(node, Role.WORKER); // the leader grants the manager role again
 
       await().atMost(PATIENCE).until(() -> !node.home().credentials().orElseThrow().equals(before));
       NodeCredentials after = node.home().credentials().orElseThrow();
@@ -160,7 +160,7 @@ class RenewalIT {
         .orElseThrow();
   }
 
-  /** Tells the node, as its agent would, to fetch the present credentials; answers their mark. */
+  /** Triggers a renewal as the node's agent would, and returns the new trust mark. */
   private Optional<String> fetch(LoopbackNode node) throws IOException {
     Optional<String> trust = Optional.of(swarm().bookkeeping().trust());
     Files.write(
@@ -175,7 +175,7 @@ class RenewalIT {
     return trust;
   }
 
-  /** Both fetch, and their agents report it. */
+  /** Advances the root rotation by one step: both managers renew and report their trust mark. */
   private void step() throws IOException {
     Cluster before = swarm();
     fetch(other);
@@ -210,7 +210,7 @@ class RenewalIT {
         .until(() -> other.home().credentials().orElseThrow(), now -> !now.equals(before));
   }
 
-  /** What the node's cluster port shows to a new connection of the other one. */
+  /** Returns the certificate that the node's cluster port presents on a new connection. */
   private Certificate shown(LoopbackNode node) throws Exception {
     SSLContext client = (node == leader ? other : leader).clientTls();
     try (SSLSocket socket = (SSLSocket) client.getSocketFactory().createSocket()) {

@@ -108,7 +108,7 @@ class RestoreIT {
         .map(called -> called.manager().addr());
   }
 
-  /** The worker renews when it is told of another role, and the leader's answer counts. */
+  /** Triggers a renewal by faking a role change. The leader still grants the worker role. */
   private static void renew(LoopbackNode worker) {
     String before = worker.home().credentials().orElseThrow().certificate();
     Swarm.tell(worker, Role.MANAGER);
@@ -150,7 +150,7 @@ class RestoreIT {
         .atMost(PATIENCE)
         .until(() -> calledBy(worker).equals(Optional.of(fresh.clusterAddress())));
 
-    // Its key is two renewals newer than the backup.
+    // The worker's key is two renewals newer than the backup.
     ReloadableTls tls =
         new ReloadableTls(
             NodeCertificate.of(worker.home().credentials().orElseThrow()), InstantSource.system());

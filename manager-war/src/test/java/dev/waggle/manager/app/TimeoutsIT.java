@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** A timeout, a reset or an election is no verdict on a join or a leave. */
+/** A timeout, a connection reset or an election must not fail a join or leave for good. */
 class TimeoutsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
   private static final String GREETING = "0123456789abcdef";
@@ -48,7 +48,7 @@ class TimeoutsIT {
   @TempDir Path dir;
   private LoopbackNode leader;
 
-  /** Both ports of a machine that the test plays. */
+  /** Serves as both the cluster port and the Raft port of a fake node. */
   private ServerSocket port;
 
   @BeforeEach
@@ -93,7 +93,7 @@ class TimeoutsIT {
     }
   }
 
-  /** A released version states no patience, and retries after a 503. */
+  /** A released version sends no timeout, and retries after a 503. */
   @Test
   void only_a_wrong_greeting_or_a_closed_port_refuses_a_manager() throws Exception {
     assertThat(asks(port.getLocalPort(), OptionalLong.empty()).get())

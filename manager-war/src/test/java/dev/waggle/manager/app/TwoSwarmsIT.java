@@ -31,8 +31,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A manager comes back to a swarm that went on without it, or is met by one that was made anew
- * apart from it: real directories, TLS, gates and logs on loopback.
+ * A manager returns to a swarm that continued without it, or meets a manager that forced a new
+ * cluster. Uses real directories, TLS, gates and logs on loopback.
  */
 class TwoSwarmsIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -83,9 +83,7 @@ class TwoSwarmsIT {
         .orElseThrow();
   }
 
-  /**
-   * What two managers with a leader acknowledged outlives the one that was made a swarm of its own.
-   */
+  /** Writes acknowledged by two managers must survive the third one forcing a new cluster. */
   @Test
   void managers_that_have_a_leader_go_on_whatever_was_made_anew_apart_from_them() {
     assertThatThrownBy(() -> second.init(true))
@@ -109,7 +107,7 @@ class TwoSwarmsIT {
                     ServiceMode.Replicated.ONE),
                 Optional.empty()));
 
-    first = tracked(first.restarted()); // the cable is mended
+    first = tracked(first.restarted()); // the partition heals
 
     for (LoopbackNode node : List.of(first, second, third)) {
       await()

@@ -35,8 +35,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The year after a swarm went back to an old state, which does not list the certificates that its
- * workers hold. Certificates last 90 days.
+ * Simulates the year after a swarm returns to an old state, which does not list the certificates
+ * that its workers hold. Certificates last 90 days.
  */
 class YearAfterIT {
   private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -47,13 +47,13 @@ class YearAfterIT {
   @TempDir Path dir;
   private LoopbackNode leader;
 
-  /** Follows the new epoch at once. */
+  /** A worker that follows the new epoch immediately. */
   private LoopbackNode prompt;
 
-  /** Is off until the certificate that the old state lists has expired for more than 30 days. */
+  /** A worker that is off until over 30 days after its certificate in the old state expires. */
   private LoopbackNode late;
 
-  /** Never renews. */
+  /** The credentials of a worker that never renews. */
   private NodeCredentials abandoned;
 
   @BeforeEach
@@ -108,7 +108,7 @@ class YearAfterIT {
     NodeCredentials before = held(prompt);
     follow(prompt);
     assertThat(held(prompt).key()).as("which the earlier epoch lists").isEqualTo(before.key());
-    // The files are there before the node has fsynced them, and reads its identity anew.
+    // The files appear before the node has fsynced them and reloaded its identity.
     await()
         .atMost(PATIENCE)
         .until(
@@ -135,7 +135,7 @@ class YearAfterIT {
     }
   }
 
-  /** Writes what its agent would, and waits for the renewal. */
+  /** Writes the agent's files for the new epoch, and waits for the worker to renew. */
   private void follow(LoopbackNode worker) throws IOException {
     NodeCredentials before = held(worker);
     var swarm = leader.identity().orElseThrow();
@@ -153,8 +153,8 @@ class YearAfterIT {
   }
 
   /**
-   * The swarm runs for so many days. Cluster time follows no wall clock, so what it has noted is
-   * made older instead. A restart stands for the leader's hourly check.
+   * Simulates {@code days} days of uptime. Cluster time ignores the wall clock, so stored times are
+   * moved back instead. A restart replaces the leader's hourly check.
    */
   private void run(int days) {
     long millis = Duration.ofDays(days).toMillis();
@@ -175,7 +175,7 @@ class YearAfterIT {
     await().atMost(PATIENCE).until(() -> leader.current().thisNodeLeads());
   }
 
-  /** A running node believes a jump of the wall clock only once an hour. */
+  /** Renews by restarting, since a running node accepts a wall clock jump only once an hour. */
   private LoopbackNode renewed(LoopbackNode due) {
     LoopbackNode node = restarted(due);
     Instant fresh = now.get().plus(Duration.ofDays(89));

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for any cluster, whatever happens to it. A failure names its seed and step. */
+/** Checks the deciders' invariants under random events. A failure names its seed and step. */
 class DecidersPropertyTest {
   private static final int STEPS = 200;
   private static final int NODES = 5;
@@ -260,7 +260,7 @@ class DecidersPropertyTest {
     assertThat(ofThisRun).as(where).allMatch(task -> task.slot() < COMPLETIONS);
   }
 
-  /** Every node that it is for has its task, every other has none; a paused one may keep it. */
+  /** Checks that exactly the eligible nodes have the global task. A paused node may keep it. */
   private void checkGlobal(String where) {
     Service mon = world.state().services().get(serviceId("mon")).orElseThrow();
     var constraints =
@@ -304,7 +304,7 @@ class DecidersPropertyTest {
     }
   }
 
-  /** Nothing is given to two, and whoever reserved things was given them. */
+  /** Checks that generic resources are assigned at most once, to the tasks that reserve them. */
   private void checkThings(Node node, String where) {
     List<GenericResource> given = new ArrayList<>();
     for (Task task : world.state().tasksOn(node.id())) {
@@ -330,7 +330,7 @@ class DecidersPropertyTest {
     assertThat(active).as(where).isLessThanOrEqualTo(2);
   }
 
-  /** Whoever waits for a node is refused by every node, and says so. */
+  /** Checks that every node rejects each pending task, and that the task's status says why. */
   private void checkWaiting(String where) {
     for (Task task : world.state().unassignedTasks()) {
       if (DesiredState.isWanted(task)) {

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An image that one node has and no registry: the service finds that node. */
+/** If an image exists on one node and in no registry, the service must end up on that node. */
 class NodeThatRefusesTest {
   /** The node that has the image is the busiest. */
   private final DeciderWorld world =

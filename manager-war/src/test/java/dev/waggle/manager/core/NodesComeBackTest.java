@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that come back one by one share what waits for them. */
+/** Pending tasks must be spread over nodes that come back one by one. */
 class NodesComeBackTest {
   private static final long PATIENCE = 5_000;
 

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What holds of rolling updates whatever happens to them: updates that overtake each other, go
- * back, are scaled, lose nodes and fail. A failure names its seed and step.
+ * Checks the invariants of rolling updates that overlap, roll back, are scaled, lose nodes and
+ * fail. A failure names its seed and step.
  */
 class RollingUpdatePropertyTest {
   private static final int STEPS = 220;
@@ -165,7 +165,7 @@ class RollingUpdatePropertyTest {
     }
   }
 
-  // ---- always
+  // ---- checks after each step
 
   private void check(ClusterState before, String name, String where) {
     Service service = find(world.state(), name);
@@ -179,7 +179,7 @@ class RollingUpdatePropertyTest {
     return state.services().get(serviceId(name)).orElseThrow();
   }
 
-  /** A rollback is never rolled back, and what is over or paused stays so until a command comes. */
+  /** A rollback is never rolled back. A finished or paused update changes only by a command. */
   private void checkMove(Service before, Service after, String where) {
     Optional<UpdateState> from = before.updateStatus().map(UpdateStatus::state);
     Optional<UpdateState> to = after.updateStatus().map(UpdateStatus::state);
@@ -202,8 +202,8 @@ class RollingUpdatePropertyTest {
   }
 
   /**
-   * One wanted task in a place; two only if one of them is to follow the other. And no more live
-   * containers than the old one and the new one.
+   * Checks that a slot has one desired task, or two during a replacement, and no live containers
+   * besides the old and the new one.
    */
   private void checkPlaces(Service service, String where) {
     Map<String, List<Task>> wanted = new TreeMap<>();
@@ -225,7 +225,7 @@ class RollingUpdatePropertyTest {
         .allMatch(tasks -> tasks.size() <= (oneByOne ? 1 : 2));
   }
 
-  /** Whether its rollback, whose order is left to chance, may have put two tasks into a slot. */
+  /** Returns whether the random rollback order is start-first, which allows two tasks in a slot. */
   private static boolean everStartedFirst(Service service) {
     return service.spec().rollbackOrDefault().order().equals(Optional.of("start-first"));
   }
@@ -243,8 +243,8 @@ class RollingUpdatePropertyTest {
   }
 
   /**
-   * Never more slots in the air than may be, but for those that a run found so when it began, and
-   * those for which there was no node when it took them.
+   * Checks that the slots being updated do not exceed the parallelism. Exempts slots that were in
+   * flight when the update began, and slots that had no node when it reached them.
    */
   private void checkPace(ClusterState before, Service service, UpdateRun run, String where) {
     List<Task> starting =
@@ -274,7 +274,7 @@ class RollingUpdatePropertyTest {
     return service.id() + "." + run.number() + "." + Place.of(service, task);
   }
 
-  /** Whether a task that could have gone on was stopped for this one. */
+  /** Returns whether a task that could have kept running was stopped for {@code task}. */
   private boolean isOwed(Task task) {
     Optional<TaskId> stopped = task.bookkeeping().awaits();
     return stopped.isPresent()
@@ -295,7 +295,7 @@ class RollingUpdatePropertyTest {
     return task.bookkeeping().trial().filter(trial -> trial.run() == run.number()).isPresent();
   }
 
-  // ---- in the end
+  // ---- final checks
 
   private void heal() {
     for (int i = 0; i < NODES; i++) {

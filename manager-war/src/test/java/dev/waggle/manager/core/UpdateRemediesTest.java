@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An update that cannot go on does after the operator's next change; one that can, does. */
+/** Checks that a stuck update resumes after the operator's fix, and others do not get stuck. */
 class UpdateRemediesTest {
   private static final UnaryOperator<UpdateConfig> START_FIRST = c -> c.withOrder("start-first");
   private static final UnaryOperator<UpdateConfig> STOP_FIRST = c -> c.withOrder("stop-first");
@@ -34,7 +34,7 @@ class UpdateRemediesTest {
   private final DeciderWorld world =
       new DeciderWorld(clusterWith(Clusters.cluster(), node("n1"), node("n2"), node("n3")));
 
-  /** How the tasks of an image end before they are seen to run. */
+  /** Maps an image to the state in which its tasks end before they reach Running. */
   private final Map<String, TaskState> ends = new HashMap<>();
 
   private long fewestContainers = Long.MAX_VALUE;
@@ -157,7 +157,7 @@ class UpdateRemediesTest {
     assertAllRun("before");
   }
 
-  /** As a database does that finds its files locked. */
+  /** An example is a database that finds its files locked. */
   @Test
   void stop_first_helps_a_release_that_fails_beside_the_old_task() {
     begin(service("web").restartDelay(Duration.ofHours(1)).updating(START_FIRST));
@@ -293,7 +293,7 @@ class UpdateRemediesTest {
     assertThat(wanted()).isEmpty();
   }
 
-  /** As a release does that prints its usage, or goes into the background. */
+  /** An example is a program that prints its usage or daemonizes. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void a_server_whose_release_exits_with_0_is_not_taken_down(boolean startFirst) {

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Updates of services that have not a node for each of their tasks. */
+/** Tests updates of services whose tasks cannot all be scheduled. */
 class UpdateWithoutRoomTest {
   private static final long CPU = 1_000_000_000L;
   private static final long GB = 1_000_000_000L;

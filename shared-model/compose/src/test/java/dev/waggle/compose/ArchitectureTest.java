@@ -7,7 +7,7 @@ import dev.waggle.arch.Layering;
 import dev.waggle.arch.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** The compose module keeps to the layers. */
+/** Checks the compose module's layering rules. */
 class ArchitectureTest {
   private static final JavaClasses COMPOSE = Verdict.production("dev.waggle.compose");
 

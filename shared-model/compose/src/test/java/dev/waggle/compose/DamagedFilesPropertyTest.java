@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the files are, the loader answers, and the manager's load equals the command's. */
+/** The loader must not crash on damaged files, and must give manager and CLI the same result. */
 @Tag(SeedShare.TAG)
 class DamagedFilesPropertyTest {
   private static final List<String> PIECES =

@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Small files that would take all memory, stack or time. */
+/** Tests the limits against small files that would exhaust memory, stack or time. */
 class LoadLimitsTest {
-  /** In each copy, {@code #} is its number and {@code %} the next. */
+  /** Repeats the line, replacing {@code #} with its index and {@code %} with the next index. */
   private static String times(int count, String line) {
     return IntStream.range(0, count).mapToObj(i -> numbered(line, i)).collect(Collectors.joining());
   }

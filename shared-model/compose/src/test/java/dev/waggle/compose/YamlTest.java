@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** YAML as Docker's tools read it, and as people save it. */
+/** Checks that YAML is parsed as Docker's tools parse it, including editors' quirks. */
 class YamlTest {
   @ParameterizedTest
   @CsvSource({

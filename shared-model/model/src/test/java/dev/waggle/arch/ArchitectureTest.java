@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import org.junit.jupiter.api.Test;
 
-/** The model module keeps to the layers. */
+/** Checks the model module's layering rules. */
 class ArchitectureTest {
   private static final JavaClasses MODEL = Verdict.production("dev.waggle");
 

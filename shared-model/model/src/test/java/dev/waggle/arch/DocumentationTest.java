@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class DocumentationTest {
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
-  /** Not classes of ours, though they look so: fields and words of the API, settings of the JVM. */
+  /** Names that look like our classes but are not: API fields and values, and JVM settings. */
   private static final Set<String> OTHER_NAMES =
       Set.of(
           "Cleanup",
@@ -187,7 +187,7 @@ class DocumentationTest {
     return unknown;
   }
 
-  /** Also true of what looks like no name of ours: a command, an option, a state. */
+  /** Also returns true for text that is not a code reference, such as a command or an option. */
   private static boolean exists(String name) {
     Matcher type = TYPE.matcher(name);
     if (type.matches()) {
@@ -211,7 +211,7 @@ class DocumentationTest {
     return true;
   }
 
-  /** What GitHub makes of a page's headings. */
+  /** Returns the anchors that GitHub generates for the page's headings. */
   private static List<String> anchors(Path page) throws IOException {
     return Files.readAllLines(page).stream()
         .filter(line -> line.startsWith("#"))

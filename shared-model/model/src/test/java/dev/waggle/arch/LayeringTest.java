@@ -4,7 +4,7 @@ import static dev.waggle.arch.Verdict.bites;
 
 import org.junit.jupiter.api.Test;
 
-/** Each rule finds what it is there to find. */
+/** Checks that each layering rule detects a deliberate violation. */
 class LayeringTest {
   @Test
   void a_loader_that_reads_files_variables_or_the_network_is_found() {

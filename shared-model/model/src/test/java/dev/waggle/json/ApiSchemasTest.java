@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The schemas say what the codec writes. */
+/** Checks that the codec's output conforms to the API schemas. */
 class ApiSchemasTest {
   private final ObjectMapper json = new ObjectMapper();
   private final ApiSchemas schemas = ApiSchemas.ofAnswers();

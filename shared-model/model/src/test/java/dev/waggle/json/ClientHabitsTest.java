@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What client libraries in other languages than Go send, and Docker takes. */
+/** Tests request quirks of non-Go client libraries that Docker accepts. */
 class ClientHabitsTest {
   private static final EngineJson API = EngineJson.api();
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** For any value: what is written is read again. The seed is part of each failure's text. */
+/** Checks that random values survive a round trip. Each failure names its seed. */
 class CodecPropertyTest {
   private static final int SEEDS = 60;
   private static final List<Class<?>> SENT_BY_CLIENTS =

@@ -24,17 +24,17 @@ import org.junit.jupiter.api.Test;
 class RecordingsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Fewer than this and the recordings were not found, or a path is no longer recognised. */
+  /** Minimum counts. Fewer means that recordings are missing, or a path is no longer recognised. */
   private static final int FLOOR_REQUESTS = 340;
 
   private static final int FLOOR_ANSWERS = 2_250;
 
-  /** A field that the recorded client made up, to see what becomes of it. */
+  /** A field that the recorded client sent to test the handling of unknown fields. */
   private static final Set<String> MADE_UP = Set.of("UnknownField");
 
   /**
-   * Requests that the real server refuses while decoding, with what we say: a recording of its own
-   * words where 20.10 and today's Docker agree.
+   * Our messages for requests that Docker rejects while decoding. They equal the recorded messages
+   * where 20.10 and current Docker agree.
    */
   private static final Set<String> REFUSED_WHILE_DECODING =
       Set.of(

@@ -26,7 +26,7 @@ class SeedShareTest {
         .containsExactly(LongStream.rangeClosed(1, count).toArray());
   }
 
-  /** Without the tag no suite plays the rest of its seeds. */
+  /** Without the tag, no CI suite would run a sharded test's remaining seeds. */
   @ParameterizedTest
   @ValueSource(
       strings = {

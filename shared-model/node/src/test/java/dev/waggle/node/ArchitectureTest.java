@@ -8,7 +8,7 @@ import dev.waggle.arch.Layering;
 import dev.waggle.arch.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** The node module keeps to the layers. */
+/** Checks the node module's layering rules. */
 class ArchitectureTest {
   private static final JavaClasses NODE = Verdict.production("dev.waggle.node");
 
@@ -17,7 +17,7 @@ class ArchitectureTest {
     assertThat(NODE).extracting("packageName").contains("dev.waggle.node");
   }
 
-  /** It is packed alone, as {@code http.jar}. */
+  /** The HTTP client is packaged separately, as {@code http.jar}. */
   @Test
   void the_http_client_uses_the_jdk_only() {
     String client = "dev\\.waggle\\.node\\.(LocalHttp|HttpAnswer).*";

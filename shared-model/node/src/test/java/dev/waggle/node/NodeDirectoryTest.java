@@ -126,7 +126,7 @@ class NodeDirectoryTest {
     assertThat(directory.stamp()).isNotEqualTo(first);
   }
 
-  /** As the writer does: another file takes the place. */
+  /** Replaces the file by an atomic rename, as the real writer does. */
   private void write(String name, String text) throws IOException {
     Path next = data.resolve("next");
     Files.writeString(next, text);

@@ -25,7 +25,7 @@ class ThreadsTest {
     return thread;
   }
 
-  /** Goes on until the latch opens, however often it is interrupted. */
+  /** Starts a thread that ignores interrupts and runs until the latch opens. */
   private Thread stubborn() {
     Thread thread =
         new Thread(

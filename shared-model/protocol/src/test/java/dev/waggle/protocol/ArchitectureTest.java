@@ -7,7 +7,7 @@ import dev.waggle.arch.Layering;
 import dev.waggle.arch.Verdict;
 import org.junit.jupiter.api.Test;
 
-/** The protocol module keeps to the layers. */
+/** Checks the protocol module's layering rules. */
 class ArchitectureTest {
   private static final JavaClasses PROTOCOL = Verdict.production("dev.waggle.protocol");
 

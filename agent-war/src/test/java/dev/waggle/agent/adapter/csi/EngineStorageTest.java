@@ -44,7 +44,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against a gRPC server and a played engine, each on a unix socket. */
+/** Runs against a gRPC server and a fake engine, each on a unix socket. */
 class EngineStorageTest {
   private static final String ID = "5r3ftp7v5grpc6rsjz2jhxn2h";
   private static final String RECORDED =

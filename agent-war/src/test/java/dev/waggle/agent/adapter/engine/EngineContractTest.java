@@ -25,11 +25,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What every engine promises. */
+/** The contract that every engine implementation must meet. */
 public abstract class EngineContractTest {
   public static final Duration BUDGET = Duration.ofSeconds(60);
 
-  /** Apart from those of other test runs on this machine. */
+  /** Task numbers, offset by pid to avoid clashes with other test runs on this machine. */
   private static final AtomicInteger NUMBERS =
       new AtomicInteger((int) (ProcessHandle.current().pid() % 1_000_000) * 1_000);
 
@@ -38,7 +38,7 @@ public abstract class EngineContractTest {
   /** The engine under test; each call may give another instance over the same host. */
   protected abstract Engine engine();
 
-  /** An image that has a shell and is there. */
+  /** Returns a locally available image that has a shell. */
   protected abstract String image();
 
   @AfterEach
@@ -52,7 +52,7 @@ public abstract class EngineContractTest {
     return task;
   }
 
-  /** A spec as the API has it, with the image and one field more. */
+  /** Returns a spec that runs the script, with one additional field given as API JSON. */
   protected ContainerSpec shellWith(String script, String field) {
     return EngineJson.api()
         .fromJson(
@@ -274,7 +274,7 @@ public abstract class EngineContractTest {
     assertThat(facts.description().engineVersion()).isPresent();
   }
 
-  /** A signal that comes before the shell has set its trap would kill it: let it get there. */
+  /** Gives the shell time to set its trap. An earlier signal would kill it. */
   private static void awaitTrap() {
     await().pollDelay(Duration.ofSeconds(1)).atMost(BUDGET).until(() -> true);
   }

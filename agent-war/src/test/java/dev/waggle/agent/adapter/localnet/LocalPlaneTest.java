@@ -113,7 +113,7 @@ class LocalPlaneTest {
     assertThatThrownBy(() -> net.connect(port)).isInstanceOf(ConnectException.class);
   }
 
-  /** Tasks run, at first without aliases. */
+  /** A fake engine whose running tasks initially have no aliases. */
   private static final class AliasingEngine implements Bridges, TaskAliases {
     final Map<String, List<String>> aliases = new HashMap<>();
     boolean silent;

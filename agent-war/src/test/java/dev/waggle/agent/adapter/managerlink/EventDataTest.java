@@ -61,7 +61,7 @@ class EventDataTest {
     return events;
   }
 
-  /** Without the blank after the colon, which JSON does not mind. */
+  /** Strips each line, since the space after "data:" is irrelevant to JSON. */
   private static String text(EventData data) throws IOException {
     return new String(data.readAllBytes(), StandardCharsets.UTF_8)
         .lines()

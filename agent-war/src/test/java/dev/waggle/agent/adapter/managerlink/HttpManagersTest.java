@@ -78,7 +78,7 @@ class HttpManagersTest {
     managers.heartbeat(session, BEAT);
   }
 
-  /** The selector thread of a new client, whose calls were each interrupted at another moment. */
+  /** Interrupts a new client's calls at random moments and returns its selector thread. */
   private Thread selectorAfterInterrupts(BiConsumer<HttpManagers, Session> call)
       throws InterruptedException {
     Set<Thread> before = selectors();

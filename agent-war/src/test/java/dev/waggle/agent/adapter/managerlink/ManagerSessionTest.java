@@ -178,7 +178,7 @@ class ManagerSessionTest {
     assertThat(guarded.interrupted).isTrue();
   }
 
-  /** Asks the managers; a test changes one of the calls. */
+  /** Delegates to the real client. Tests override single methods. */
   private static class Forwarding implements ManagerClient {
     private final ManagerClient real = HttpManagers.plain();
 
@@ -213,7 +213,7 @@ class ManagerSessionTest {
     }
   }
 
-  /** Throws at the first heartbeat what no method declares, as an interceptor may. */
+  /** Throws an undeclared checked exception at the first heartbeat, as an interceptor may. */
   private static final class Guarded extends Forwarding {
     private volatile boolean interrupted;
 
@@ -248,7 +248,7 @@ class ManagerSessionTest {
     assertThat(events.ended).containsExactly("java.lang.NoClassDefFoundError: assignments");
   }
 
-  /** Each of its methods fails the first time as if a class were not there. */
+  /** Throws NoClassDefFoundError at the first call of each method. */
   private static final class Broken extends Forwarding {
     private final Set<String> left =
         new ConcurrentSkipListSet<>(Set.of("open", "assignments", "heartbeat", "report"));
@@ -454,7 +454,7 @@ class ManagerSessionTest {
     assertThat(manager.reports).containsExactly(statuses);
   }
 
-  /** Who goes away before it answers may not have written it. */
+  /** A leader that stops before it responds may not have stored the farewell. */
   @Test
   void a_farewell_is_told_until_a_leader_has_written_it() throws Exception {
     TestManager first = manager('a');
@@ -476,7 +476,7 @@ class ManagerSessionTest {
         .containsExactly(Optional.of(Farewell.STOPPING));
   }
 
-  /** A machine that lost its power answers nothing, for as long as the request may take. */
+  /** A request to a machine that lost power hangs until it times out. */
   @Test
   void a_farewell_without_an_answer_is_told_to_the_next_leader() throws Exception {
     TestManager first = manager('a');

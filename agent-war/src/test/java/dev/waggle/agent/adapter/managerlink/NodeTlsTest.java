@@ -166,7 +166,7 @@ class NodeTlsTest {
         new ManagerAddress(TestTasks.NODE, "127.0.0.1:" + started.getAddress().getPort()), false);
   }
 
-  /** An authority as a swarm has one. */
+  /** A certificate authority like a swarm's. */
   private static final class Authority {
     private static final char[] NO_PASSWORD = {};
     private final KeyPair keys = keyPair();

@@ -11,7 +11,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is concluded from a resolver's directory in {@code /proc}. */
+/** Tests the checks of a resolver's directory in {@code /proc}. */
 class DnsmasqTest {
   @Test
   void a_watch_is_lacking_only_if_the_open_files_are_readable_and_show_none(@TempDir Path process)

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The contract by IPv6: 10.200.N.X stands for fd20:1N::X, and 10.71.0.X for fd71::X. */
+/** The mesh contract over IPv6: 10.200.N.X maps to fd20:1N::X, and 10.71.0.X to fd71::X. */
 class KernelDualStackIT extends MeshContract {
   private static ShopMachines machines;
   private static Namespaces world;
@@ -163,7 +163,7 @@ class KernelDualStackIT extends MeshContract {
   @Override
   protected Set<String> ask(String from, String address, int port) {
     String command = "ask " + ipv6(address) + " " + port;
-    // A dead end says so when it has found no neighbour.
+    // A failed neighbour discovery gives EHOSTUNREACH, which counts as no answer.
     String first = world.peer(from, command).replace("EHOSTUNREACH", SILENCE);
     return first.equals(SILENCE)
         ? Set.of(first)

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The mesh beside an operator who saves, loads and adds rules, and on a small overlay. */
+/** Tests the mesh while an operator saves, loads and adds rules, and on a low-MTU overlay. */
 class KernelFirewallIT {
   private static final String CLOSE = "iptables -I DOCKER-USER -i eth0 -s 10.71.0.9 -j DROP";
   private static ShopMachines machines;
@@ -48,7 +48,7 @@ class KernelFirewallIT {
     load(engine);
     sh(CLOSE + "; iptables -D FORWARD -j %1$s; iptables -I FORWARD -j %1$s".formatted(chain));
 
-    onlyTheStrangerIsKeptOut(); // before the node has seen it
+    onlyTheStrangerIsKeptOut(); // before the node has noticed the change
     repair();
     assertThat(sh("iptables -S FORWARD 1")).endsWith("-j DOCKER-USER");
   }
@@ -202,12 +202,12 @@ class KernelFirewallIT {
     assertThat(twice("host3", "ask 10.71.0.1 8080")).allMatch(answer -> answer.startsWith("web"));
   }
 
-  /** Once for each task. */
+  /** Runs the command twice, to reach both tasks. */
   private static List<String> twice(String from, String command) {
     return List.of(world.peer(from, command), world.peer(from, command));
   }
 
-  /** These rules let only ingress out, as if they were saved before the other networks came. */
+  /** Loads rules that let only ingress out, as if saved before the other networks existed. */
   private static void load(String engine) throws IOException {
     sh("iptables-restore <<END\n" + Namespaces.resource(engine) + "END");
     repair();

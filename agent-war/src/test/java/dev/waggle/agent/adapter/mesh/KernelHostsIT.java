@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The mesh beside what hosts bring: firewalls, other kernels and tools, and an older version. */
+/** Tests the mesh with host firewalls, other kernels and tools, and an older version's state. */
 class KernelHostsIT {
   private static final Duration BUDGET = Duration.ofSeconds(60);
   private static final String STRANGER = " -i eth0 -s 10.71.0.9 -j DROP";
@@ -53,7 +53,7 @@ class KernelHostsIT {
   @ValueSource(strings = {"engine-20.rules", "engine-28.rules"})
   void the_operators_rules_in_docker_user_have_the_last_word(String engine) throws IOException {
     world.sh("host1", "iptables-restore <<END\n" + Namespaces.resource(engine) + "END");
-    // As the released version left it.
+    // The released version leaves this rule behind.
     world.sh(
         "host1",
         "iptables -I DOCKER-USER -o wb-+ -m conntrack --ctstate RELATED,ESTABLISHED,DNAT -m comment --comment waggle -j ACCEPT");
@@ -140,7 +140,7 @@ class KernelHostsIT {
 
   @Test
   void a_firewall_that_rejects_the_vxlan_inside_the_tunnel_is_named_until_it_is_opened() {
-    // As firewalld: a table of its own, behind iptables.
+    // Imitates firewalld: a separate table that runs after iptables.
     world.sh(
         "host1",
         """
@@ -210,7 +210,7 @@ class KernelHostsIT {
     repair(1);
 
     assertThat(world.sh("host1", devices)).isEqualTo(before);
-    // systemd-networkd spares only such rules.
+    // systemd-networkd deletes rules that lack "proto kernel".
     assertThat(world.sh("host1", "ip -d rule show pref 5187").lines())
         .singleElement()
         .asString()
@@ -253,7 +253,7 @@ class KernelHostsIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        // As wg-quick.
+        // The routing that wg-quick sets up.
         "ip route %1$s default via 10.71.0.9 table 51820; ip rule %1$s not fwmark 51820 table 51820; ip rule %1$s table main suppress_prefixlength 0",
         "ip route %s unreachable 10.0.0.0/8",
         "ip route %s blackhole 10.200.0.0/16",
@@ -315,7 +315,7 @@ class KernelHostsIT {
     assertThat(machines.apply(1, large, true)).isEmpty();
     assertThat(world.sh("host1", count)).isEqualTo(all);
 
-    // The first listing of a JVM is due at once.
+    // Restart, because a new JVM lists the kernel's entries immediately.
     machines.host(1).close();
     assertThatCode(() -> machines.start(1)).doesNotThrowAnyException();
     assertThat(machines.apply(1, large, false)).isEmpty();
@@ -381,7 +381,7 @@ class KernelHostsIT {
     assertThat(world.sh("host1", "nft -a -s list table ip filter")).isEqualTo(before);
   }
 
-  /** Twice, for both tasks. */
+  /** Connects twice, to reach both tasks. */
   private static void portAnswers(String from, int machine) {
     for (int turn = 0; turn < 2; turn++) {
       assertThat(world.peer(from, "ask 10.71.0." + machine + " 8080")).startsWith("web");

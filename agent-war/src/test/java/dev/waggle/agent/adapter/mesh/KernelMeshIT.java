@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The contract on three real kernels' namespaces, and what only a kernel can show. */
+/** Runs the mesh contract and kernel-specific tests on three hosts made of network namespaces. */
 class KernelMeshIT extends MeshContract implements KernelBorders {
   private static final Duration BUDGET = Duration.ofSeconds(60);
   private static ShopMachines machines;
@@ -76,7 +76,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
   protected List<String> resolve(String task, String name) {
     String answer = machines.dig(task, name + " A");
     assertThat(answer).matches("(NOERROR|NXDOMAIN).*");
-    // The nameserver outside has its own address for every name.
+    // The external nameserver resolves every name to its own address.
     return Stream.of(answer.split(" ")).skip(1).filter(ip -> !ip.equals("10.71.0.9")).toList();
   }
 
@@ -229,7 +229,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
         });
   }
 
-  /** As if its machine had lost power. */
+  /** Drops all packets to the task during {@code scene}, as if its machine had lost power. */
   private static void whileSilent(String task, Runnable scene) {
     world.sh(
         task,
@@ -273,7 +273,7 @@ class KernelMeshIT extends MeshContract implements KernelBorders {
               "dice",
               new MemberRow.Address(Shop.FRONT.id(), "10.200.1.250", Optional.of(mac), List.of())),
           "host3");
-      // As an engine announces a container.
+      // Has the effect of the gratuitous ARP that an engine sends for a new container.
       world.sh("host3", "ip neigh flush to 10.200.1.250");
       assertThat(ask("web1", "10.200.1.250", 80)).containsOnly("dice sees 10.200.1.11");
       assertThat(ask("dice", "10.200.1.2", 80))

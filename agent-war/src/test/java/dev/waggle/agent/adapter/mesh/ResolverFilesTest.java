@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a shared resolver is signalled. */
+/** Tests when a shared resolver is signalled to reload. */
 class ResolverFilesTest {
   @Test
   void many_small_changes_lead_to_a_whole_load_now_and_then(@TempDir Path directory) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written is on the disk before the call returns. */
+/** Checks that writes reach the disk before the call returns. */
 class DurableFilesTest {
   private static final byte[] CONTENT = new byte[100];
 

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A large table, and the file with its changes. */
+/** Tests storing a large network table with a separate file of changes. */
 class NetworkFileTest {
   private static final NetworkTable LARGE = Shop.withServices(260);
   private static final Site FIRST = Shop.site(1, LARGE);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The agent between a played manager and a played engine. */
+/** Tests the agent between a fake manager and a fake engine. */
 @Timeout(120)
 class ContainerCallsTest implements TaskContainers {
   private static final TaskRef OWN =
@@ -57,7 +57,7 @@ class ContainerCallsTest implements TaskContainers {
     try (Socket own = managers.accept()) {
       new ContainerCalls(runtime).answer(OWN.node(), own);
     } catch (IOException e) {
-      // So a call ends.
+      // This is the normal end of a call.
     }
   }
 

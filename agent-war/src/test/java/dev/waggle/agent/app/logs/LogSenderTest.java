@@ -115,7 +115,7 @@ class LogSenderTest {
     assertThat(bytes).isEqualTo(3 * (tasks + 40_000));
   }
 
-  /** At the times n, 1,000 + n and 2,000 + n, with a pause before each. */
+  /** Returns lines with timestamps n, 1,000 + n and 2,000 + n, with a pause before each. */
   private static TaskOutput threeLines(int n) {
     AtomicInteger reads = new AtomicInteger();
     return sink -> {

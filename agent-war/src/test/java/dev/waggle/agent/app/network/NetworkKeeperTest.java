@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keeper and coordinator with real threads and files, on a host that does what it is told. */
+/** Runs the keeper and the coordinator with real threads and files, on a fake data plane. */
 class NetworkKeeperTest {
   private static final Duration BUDGET = Duration.ofSeconds(60);
   private static final Optional<NetworkCoordinator.Self> SELF =
@@ -293,7 +293,7 @@ class NetworkKeeperTest {
         .isFalse();
   }
 
-  /** Already the first report of a membership has it: the scheduler goes by that. */
+  /** The first report after a join must contain the tunnel key, since the scheduler uses it. */
   private String keyOf(Optional<NetworkCoordinator.Self> self) {
     coordinator.node(self, true, List.of(), Set.of());
     return await()
@@ -325,7 +325,7 @@ class NetworkKeeperTest {
     return any.withAssigned(any.assigned().withTask(any.assigned().task().withId(WEB)));
   }
 
-  /** Of local mode, so that no other machine is asked. */
+  /** A fake data plane. It uses local mode, so that no other machine is contacted. */
   private final class Obedient implements DataPlane {
     @Override
     public NetworkForm form() {

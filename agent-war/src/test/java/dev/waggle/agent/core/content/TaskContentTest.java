@@ -248,7 +248,7 @@ class TaskContentTest {
     assertThat(TaskContent.expanded(plain, NodeSupply.NOTHING)).isSameAs(plain);
   }
 
-  /** The limit of work counts a lookup as one step. With a search for each, this takes minutes. */
+  /** The work limit counts a lookup as one step. With a linear search, this takes minutes. */
   @Test
   @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void a_loop_does_not_search_the_spec_at_each_turn() {

@@ -45,7 +45,7 @@ class ImageSweeperTest {
     tasks.put(task.id(), new LocalTask(task, TaskStatus.of(TestTasks.THEN, state, ""), false));
   }
 
-  /** Time passes under a leader that keeps every image; returns those of the open question. */
+  /** Advances time while the leader keeps every image. Returns the ids in the pending query. */
   private List<String> pass(int minutes) {
     for (int i = 0; i < minutes; i++) {
       sweeper.question().ifPresent(open -> answer(Answers.FENCE, open.number(), Optional.of(HOUR)));

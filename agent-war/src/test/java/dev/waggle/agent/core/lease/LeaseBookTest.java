@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Node 3 of the shop, with the slice 10.200.1.248/29 of the network front. */
+/** Tests node 3 of the Shop fixture, which has the slice 10.200.1.248/29 of network "front". */
 class LeaseBookTest {
   private static final NetworkId FRONT = Shop.FRONT.id();
   private static final Granted ENGINES_CHOICE = new Granted(Optional.empty());

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a change of the table, or an odd one, makes the first machine do. */
+/** Tests how the first machine reacts to changed or unusual network tables. */
 class MeshChangesTest {
   private static MeshPlan plan(NetworkTable table) {
     return MeshPlan.of(Shop.site(1, table));
@@ -178,7 +178,7 @@ class MeshChangesTest {
         .allMatch(flow -> flows.isStranded(flow, "10.71.0.1"::equals));
     assertThat(
             List.of(
-                new Flow("10.71.0.1", 8080, "10.200.0.11"), // here, and it may still be stopping
+                new Flow("10.71.0.1", 8080, "10.200.0.11"), // local, and may still be stopping
                 new Flow("10.71.0.1", 8080, "10.200.0.13"),
                 new Flow("10.71.0.1", 2222, "10.200.0.12"),
                 new Flow("192.0.2.1", 8080, "10.200.0.12")))

@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A played kernel gets only the steps from each plan to the next. It must then hold what a node
- * would write that plans the last table anew.
+ * Applies only the differences between successive plans to a fake kernel. The result must equal a
+ * plan built from scratch for the last table.
  */
 class PlansPropertyTest {
   private static final MeshRules.Host HOST = new MeshRules.Host(true, true, Audit.CLEAN);
@@ -138,7 +138,7 @@ class PlansPropertyTest {
     return new PlannedWiring(plan, true, TUNNEL);
   }
 
-  /** It refuses what a kernel refuses: to delete what is not there, and to add what is. */
+  /** A fake kernel. Like a real one, it rejects duplicate adds and deletes of missing entries. */
   private static final class Kernel {
     private final Map<String, String> elements = new HashMap<>();
     private final Map<String, List<String>> chains = new HashMap<>();
@@ -188,7 +188,7 @@ class PlansPropertyTest {
       }
     }
 
-    /** The positions and the tasks of each load balancer, but not which task has which. */
+    /** Returns the rules, ignoring the order of each load balancer's backends. */
     List<String> withoutTurns() {
       List<String> all = new ArrayList<>();
       elements.forEach(

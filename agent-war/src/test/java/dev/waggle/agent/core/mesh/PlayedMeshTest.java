@@ -73,7 +73,7 @@ class PlayedMeshTest extends MeshContract {
                                     : asked.machines().here().ingressAddress().orElseThrow())));
   }
 
-  /** An untranslated packet has no mark, and so no route but those outside of that table. */
+  /** A packet that was not NATed has no mark, so it cannot use the overlay routing tables. */
   private Stream<String> byHost(String machine, String address) {
     MeshPlan plan = planAt(machine).orElseThrow();
     boolean routed =

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The doctor cannot run the agent's code, so both try a host with a file that this test checks. */
+/** Keeps trial.nft current. Doctor cannot run the agent's code, so both probe hosts with it. */
 class SampleRulesTest {
   @Test
   void hosts_are_tried_with_the_rules_that_the_agent_writes() throws IOException {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What lies between the subnets of a network is not the network's. */
+/** Addresses between a network's subnets do not belong to the network. */
 class SubnetGapTest {
   private static final NetworkRow INGRESS =
       Shop.INGRESS

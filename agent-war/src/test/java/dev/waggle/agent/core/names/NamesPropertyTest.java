@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Names that follow each change of a table are those that are built from the last one. */
+/** Checks that incrementally updated names equal those built from the last table. */
 class NamesPropertyTest {
   private static final NameView SHARED =
       NameView.of(List.of(Shop.FRONT.id(), Shop.SECRET.id()), Optional.empty());

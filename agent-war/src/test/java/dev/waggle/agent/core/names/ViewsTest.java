@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Who has which view on the second machine of the {@link Shop}. */
+/** Tests which DNS view each client gets on the second machine of the {@link Shop}. */
 class ViewsTest {
   private static final List<String> OF_HOST = List.of("127.0.0.53", "192.0.2.2", "192.0.2.3");
   private static final Asker WEB = new Asker(FRONT.id(), "10.200.1.12", FRONT.gateway());

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The files of resolvers. */
+/** Tests the files generated for DNS resolvers. */
 class ZoneTest {
   private static final Catalog SHOP = Catalog.EMPTY.next(Shop.TABLE);
 

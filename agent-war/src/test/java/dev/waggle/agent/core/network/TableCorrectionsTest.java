@@ -85,7 +85,7 @@ class TableCorrectionsTest {
         .doesNotContain("10.200.0.12");
   }
 
-  /** A member of a sound node is ranked only if it may beat one of a doubted node. */
+  /** A task on a healthy node is ranked only if it could displace one on a doubted node. */
   @Test
   void a_doubted_task_leaves_wherever_its_better_stands_in_the_table() {
     assertThat(leaving(Shop.with(Shop.machine(1).withDoubted(true)), Set.of(), Map.of())).isEmpty();

@@ -17,7 +17,7 @@ class EngineAbsenceTest {
   void the_node_vouches_again_a_second_after_the_engine_has_said_what_runs() {
     assertThat(at(0)).isEqualTo(NodeFaults.NONE);
     absence.failed(true);
-    absence.listed(0); // asked before it went
+    absence.listed(0); // requested before the engine went down
     assertThat(at(5_000)).isEqualTo(new NodeFaults(true, true, List.of()));
 
     absence.answered();

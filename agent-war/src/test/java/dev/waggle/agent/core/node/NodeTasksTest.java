@@ -508,7 +508,7 @@ class NodeTasksTest {
     assertThat(node.foundBeside(Map.of(OTHER, Set.of(id(7))))).isEmpty();
   }
 
-  /** The managers of its own life may be a cable away, with a leader and all that it runs. */
+  /** The managers of the node's own epoch may only be partitioned, and still have a leader. */
   @Test
   void another_life_is_followed_after_a_minute_in_which_it_alone_had_a_leader() {
     assertThat(node.follows(now())).as("a new node").isEmpty();
@@ -523,12 +523,12 @@ class NodeTasksTest {
     assertThat(node.follows(now())).hasValue(fence(1, 5).epoch());
 
     node.sessionStarted();
-    node.heard(); // a leader that has sent nothing yet may be of any life
+    node.heard(); // a leader that has sent nothing yet may be of any epoch
     millis += 1_000;
     assertThat(node.follows(now())).isEmpty();
   }
 
-  /** Its own cable may be out, or its engine may not answer: then it has asked nobody. */
+  /** With its network or its engine down, the node has not yet contacted any manager. */
   @Test
   void a_node_that_reached_nobody_looks_for_its_own_leader_first() {
     node = new NodeTasks(Optional.of(fence(1, 5)), List.of());

@@ -26,7 +26,7 @@ class ManagerPickerTest {
     return new ManagerAddress(id(name), name + ":2377");
   }
 
-  /** Pickers of many nodes: what each chooses by chance must not matter. */
+  /** Returns pickers with different seeds, since random choices must not affect the result. */
   private static Stream<ManagerPicker> pickers() {
     return LongStream.range(0, 50)
         .mapToObj(seed -> new ManagerPicker(new SplittableRandom(seed)::nextLong));

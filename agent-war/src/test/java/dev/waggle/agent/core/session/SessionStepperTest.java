@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each row of the table above {@link SessionStepper}. Chance always gives the longest pause. */
+/** Covers each row of {@link SessionStepper}'s table. The fake jitter picks the longest pause. */
 class SessionStepperTest {
   private static final NodeId SELF = new NodeId("s".repeat(25));
   private static final ManagerAddress MANAGER =
@@ -40,7 +40,7 @@ class SessionStepperTest {
     stepper.opened(PERIOD, now);
   }
 
-  /** The pause before the next manager is asked, which is over afterwards. */
+  /** Returns the delay before the next attempt, and advances the clock by it. */
   private long pause() {
     if (stepper.next(now) instanceof Await pause) {
       now += pause.millis();
@@ -145,7 +145,7 @@ class SessionStepperTest {
     assertThat(stepper.managersAreGone()).isFalse();
   }
 
-  /** Else it would stop without a word for as long as this session lasts. */
+  /** Otherwise an agent that stops during this session would send no farewell. */
   @Test
   void with_a_session_the_managers_are_not_gone() {
     for (int i = 0; i < 6; i++) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Each row of the table above {@link StatusReporter}. */
+/** Covers each row of the table in {@link StatusReporter}'s Javadoc. */
 class StatusReporterTest {
   private static final TaskStatus STATUS = TaskStatus.of(THEN, TaskState.PREPARING, "preparing");
   private static final Statuses ALL = new Statuses(true, List.of());

@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Every command of every script answers on Waggle as on Docker. What both wrote is in {@code
- * target/compat-scripts}, with the logs of all nodes.
+ * Checks that every command of every script gives the same output on Waggle as on Docker.
+ * Transcripts and node logs are in {@code target/compat-scripts}.
  */
 class ScriptsCompatIT {
   private static final Path RESOURCES =

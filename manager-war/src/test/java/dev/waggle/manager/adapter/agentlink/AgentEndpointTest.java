@@ -171,7 +171,7 @@ class AgentEndpointTest {
     assertThat(post("/session", CALLER, new byte[(8 << 20) + 1])).isEqualTo(413);
   }
 
-  /** A dispatcher that answers what it is told to; at first nobody leads. */
+  /** A dispatcher with canned responses. Initially there is no leader. */
   private static final class FakeDispatch implements AgentDispatch {
     private static final Rejection NO_LEADER =
         new Rejection.ByStore(StoreCode.UNKNOWN, "no leader");

@@ -44,7 +44,7 @@ class ProberLocaleIT {
     return said;
   }
 
-  /** Says what the system calls a refusal, and what the prober makes of it. */
+  /** Prints the system's message for a refused connection, and the prober's result. */
   static final class Refused {
     private Refused() {}
 

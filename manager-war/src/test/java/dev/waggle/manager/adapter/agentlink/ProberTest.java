@@ -26,7 +26,7 @@ class ProberTest {
   void a_machine_that_says_nothing_may_be_dead() throws IOException {
     List<Socket> waiting = new ArrayList<>();
     try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      // Whoever comes when nobody else can wait is not answered at all.
+      // Fill the accept backlog, so that further connection attempts time out.
       while (connects(full, waiting)) {}
       assertThat(Prober.probe("127.0.0.1:" + full.getLocalPort()).join()).isFalse();
     } finally {

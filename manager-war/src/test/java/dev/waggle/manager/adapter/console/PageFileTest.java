@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PageFileTest {
-  /** Every path is a file there, with the path as its content. */
+  /** Reads from a fake source in which every file contains its own path. */
   private static Optional<PageFile> read(String path) throws IOException {
     return PageFile.read(
         path, name -> new ByteArrayInputStream(name.getBytes(StandardCharsets.UTF_8)));

@@ -22,7 +22,7 @@ class PageSourcesTest {
   /** Unminified and with comments. A browser loads all of it before the first row. */
   private static final int LIMIT = 360 * 1024;
 
-  /** Ours, and those of lit-html, which the build unpacks. */
+  /** The console's sources, and the lit-html files that the build unpacks. */
   private static final List<Path> ROOTS =
       List.of(Path.of("src/main/webapp/ui"), Path.of("target/webapp/ui"));
 

@@ -41,7 +41,7 @@ class GateFilterTest {
     return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
   }
 
-  /** What the application would see; empty if the filter refused. */
+  /** Returns the request that reaches the application, or empty if the filter rejects it. */
   private Optional<HttpServletRequest> filtered(
       Optional<Object> attribute, Map<String, String> headers)
       throws IOException, ServletException {
@@ -129,7 +129,7 @@ class GateFilterTest {
     return "person anna %s %025d host1 stored".formatted(role, session);
   }
 
-  /** Requests that stay in the application, each on a thread as in the server. */
+  /** Requests that block inside the application, each on its own thread as in the server. */
   private final class SlowRequests implements AutoCloseable {
     final AtomicInteger running = new AtomicInteger();
     final AtomicInteger refused = new AtomicInteger();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A real file system takes a part of a write, which {@link FailingDisk} does not. */
+/** Tests partial writes on a real file system, which {@link FailingDisk} cannot simulate. */
 class FullHistoryIT {
   private static final HistoryLine LINE =
       new HistoryLine(new ClusterId("swarm00000000000000000000"), new Epoch(1, "abc"));
@@ -31,7 +31,7 @@ class FullHistoryIT {
     try (SmallDisk disk = SmallDisk.mount(directory, 8_000);
         HistoryProjector projector = projector(disk.path().resolve("history"))) {
       HistoryFeed feed = projector.feed(LINE);
-      for (int round = 0; round < 2; round++) { // the first one creates the database
+      for (int round = 0; round < 2; round++) { // the first write creates the database
         Path left = Files.write(disk.path().resolve("left"), new byte[kilobytesLeft << 10]);
         disk.fill();
         Files.delete(left);

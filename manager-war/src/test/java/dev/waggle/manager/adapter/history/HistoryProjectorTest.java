@@ -106,7 +106,7 @@ class HistoryProjectorTest {
     return verdict.orThrow();
   }
 
-  /** The rows; none while they cannot be read. */
+  /** Returns the rows, or an empty list while the history is unreadable. */
   private static List<HistoryRow> found(HistoryProjector projector) {
     return projector.page(Query.of("").limit(1_000).build())
             instanceof Verdict.Accepted<HistoryPage> a
@@ -312,7 +312,7 @@ class HistoryProjectorTest {
         .atMost(PATIENCE)
         .until(
             () -> {
-              // Its first check, whenever that is, only says from when on time counts.
+              // Keep advancing the clock, since the first retention check only sets the baseline.
               running.addAndGet(Duration.ofHours(1).toNanos());
               later.feed(LINE).applied(log.nothing());
               return rows(later).isEmpty();
@@ -351,7 +351,7 @@ class HistoryProjectorTest {
     assertThat(Files.readAllBytes(setAside().get(0))).isEqualTo(garbage);
   }
 
-  /** As a disk leaves it that was full when the file was made. */
+  /** A disk that was full when the file was created leaves it truncated. */
   @ParameterizedTest
   @ValueSource(ints = {1, 4096, 8191})
   void a_database_that_was_cut_short_is_set_aside(int size) throws IOException {
@@ -368,7 +368,7 @@ class HistoryProjectorTest {
     assertThat(setAside().get(0)).hasSize(size);
   }
 
-  /** How many entries the rows speak of, gaps included, where each has one row. */
+  /** Counts the log entries that the rows cover, including gaps. Assumes one row per entry. */
   private static long recorded(List<HistoryRow> rows) {
     Pattern gap =
         Pattern.compile("entries (\\d+) to (\\d+) are missing: they could not be written in time");
@@ -584,7 +584,7 @@ class HistoryProjectorTest {
     assertThat(rows(projector())).hasSize(2);
   }
 
-  /** A query with little said. */
+  /** Builds a history query with defaults. */
   private record Query(HistoryQuery build) {
     static Query of(String equals) {
       String[] parts = equals.split("=", 2);

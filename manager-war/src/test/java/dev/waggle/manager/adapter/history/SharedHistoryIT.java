@@ -175,7 +175,7 @@ class SharedHistoryIT {
     }
 
     awaitShared("a", "b");
-    // Between two copies: one that is under way locks the tables in another order.
+    // Take the copy lock first, since a running copy locks the tables in another order.
     postgres.sql(
         database,
         """

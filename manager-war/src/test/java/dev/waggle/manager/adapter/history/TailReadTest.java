@@ -71,7 +71,7 @@ class TailReadTest {
     return read(Optional.empty(), OptionalLong.of(index), false);
   }
 
-  /** The names in this page and the five next. */
+  /** Returns the names on this page and the next five. */
   private List<String> all(HistoryTail.Found first) {
     return Stream.iterate(
             (HistoryTail.Rows) first,

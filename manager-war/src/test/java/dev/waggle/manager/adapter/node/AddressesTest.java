@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** The texts are those of the recorded reference system. */
+/** The expected messages were recorded from Docker. */
 class AddressesTest {
   private static final String LISTEN = "0.0.0.0:2377";
   private static final String BAD_ADVERTISE =
@@ -226,7 +226,7 @@ class AddressesTest {
             });
   }
 
-  /** An interface of a container is gone before the kernel has said all about it. */
+  /** A container's interface can disappear while the interfaces are being listed. */
   @Test
   void interfaces_that_come_and_go_are_read_again() {
     Iterator<IOException> gone =

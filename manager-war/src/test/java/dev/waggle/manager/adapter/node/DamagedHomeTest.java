@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of a node of whose files one was damaged while it was off. */
+/** Tests starting a node after one of its files was damaged. */
 class DamagedHomeTest {
   private static final int BYTES_OF_EACH = 25;
 

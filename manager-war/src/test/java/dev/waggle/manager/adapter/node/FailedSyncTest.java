@@ -16,7 +16,7 @@ class FailedSyncTest {
   @TempDir private Path temp;
   private boolean broken;
 
-  /** The lifecycle decides by it whether a failed leave or force has begun. */
+  /** The lifecycle uses the identity to tell whether a failed leave or forced init has begun. */
   @Test
   void after_a_failed_fsync_the_identity_is_the_one_that_the_next_start_finds() {
     Disk disk =

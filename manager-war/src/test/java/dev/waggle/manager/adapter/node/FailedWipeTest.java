@@ -17,7 +17,7 @@ class FailedWipeTest {
   @TempDir private Path data;
   private final FillingDisk disk = new FillingDisk();
 
-  /** An empty file needs no block. */
+  /** A disk that can be full. Creating an empty file still succeeds, since it needs no block. */
   private static final class FillingDisk extends Disk {
     private boolean full;
     private boolean fullAfterDelete;

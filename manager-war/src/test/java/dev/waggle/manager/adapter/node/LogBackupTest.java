@@ -28,8 +28,7 @@ class LogBackupTest {
     Files.writeString(log.resolve("snapshot"), "new");
     Files.delete(log.resolve("meta"));
     backup.keep(
-        Homes.RENEWED.withStage(
-            Stage.FORCING)); // begun once more after a kill: what was before that counts
+        Homes.RENEWED.withStage(Stage.FORCING)); // a retry after a kill must keep the first copy
 
     for (int i = 0; i < 2; i++) {
       assertThat(backup.restore()).contains(Homes.IDENTITY);
@@ -42,7 +41,7 @@ class LogBackupTest {
     assertThat(log).isDirectoryNotContaining(Files::isDirectory);
   }
 
-  /** Killed before the new life was on the disk: the old one went on, and its log with it. */
+  /** The node was killed before storing the new epoch, so the old epoch's log kept growing. */
   @Test
   void a_copy_that_was_forgotten_is_not_put_back() throws IOException {
     backup.keep(Homes.IDENTITY);
@@ -54,7 +53,7 @@ class LogBackupTest {
     assertThat(log.resolve("entries")).hasContent("one two three");
   }
 
-  /** A cut log must not become the next life: whoever starts next has to know. */
+  /** The next start must detect a partly restored log, so that no new epoch is based on it. */
   @Test
   void a_kill_while_the_log_is_put_back_leaves_it_whole_or_says_so() throws IOException {
     int kills = 0;
@@ -91,7 +90,7 @@ class LogBackupTest {
         && Files.readString(log.resolve("entries")).equals("one two three");
   }
 
-  /** Killed while it copied: the log is untouched yet. */
+  /** The node was killed during the copy, before the log was changed. */
   @Test
   void half_a_copy_is_none() throws IOException {
     Path half = Files.createDirectory(log.resolve("before-force"));

@@ -7,7 +7,7 @@ import java.util.List;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** The texts are those of the recorded reference system. */
+/** The expected messages were recorded from Docker. */
 class NetworkRulesTest {
   @Test
   void defaults_stand_where_nothing_is_asked() {

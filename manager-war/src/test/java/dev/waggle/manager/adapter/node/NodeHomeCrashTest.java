@@ -20,9 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Every change of a data directory, killed at each of its steps, and killed again on the way back.
- */
+/** Kills each change of a data directory at every step, and again during recovery. */
 class NodeHomeCrashTest {
   private static final int MORE_THAN_ANY_CHANGE_HAS = 100;
 
@@ -208,7 +206,7 @@ class NodeHomeCrashTest {
     throw new AssertionError("never came to an end");
   }
 
-  /** The older version may join a swarm there, and an agent reads before the next start mends. */
+  /** An older version may join a swarm here, and the agent reads the files before any repair. */
   @Test
   void a_leave_is_not_written_down_where_an_older_version_can_go_on() throws IOException {
     int goesOn = 0;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the files of a manager with autolock give away, whenever it is killed. */
+/** Checks that a manager with autolock leaves no plaintext keys, whenever it is killed. */
 class SealedHomeTest {
   private static final NodeCredentials OWN = new NodeCredentials("cert", "a private key", "root");
   private static final byte[] FIRST = "1".repeat(32).getBytes(UTF_8);
@@ -84,7 +84,7 @@ class SealedHomeTest {
         killed = false;
         assertThat(keysInFiles(data)).isEqualTo(change.equals("off") ? 3 : 0);
       } catch (CrashingDisk.Crash expected) {
-        // The next process goes on.
+        // The next start recovers.
       }
       try (NodeHome home = open(data, new Disk())) {
         assertThat(keysInFiles(data)).isEqualTo(home.isLocked() ? 0 : 3);
@@ -113,7 +113,7 @@ class SealedHomeTest {
         home.replace(Homes.IDENTITY, OWN);
         killed = false;
       } catch (CrashingDisk.Crash expected) {
-        // The next process goes on.
+        // The next start recovers.
       }
 
       try (NodeHome home = open(data, new Disk())) {

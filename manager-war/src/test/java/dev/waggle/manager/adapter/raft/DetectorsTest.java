@@ -17,7 +17,7 @@ import org.jgroups.protocols.VERIFY_SUSPECT2;
 import org.jgroups.stack.Protocol;
 import org.junit.jupiter.api.Test;
 
-/** What the two detectors send in a turn, without a channel or a timer. */
+/** Tests the messages that the two detectors send per tick, without a channel or a timer. */
 class DetectorsTest {
   static {
     JGroupsLogs.configure();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real members on disks that are full, slow, damaged or put back to what they were. */
+/** Tests real Raft members on disks that are full, slow, damaged or rolled back. */
 class DiskRaftIT {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
 
@@ -52,7 +52,7 @@ class DiskRaftIT {
     fullDisk(false);
   }
 
-  /** The victim leaves; the others go on, and it comes back when there is room again. */
+  /** The member with the full disk drops out and rejoins once it has space. Others continue. */
   private void fullDisk(boolean ofTheLeader) throws Exception {
     try (SmallDisk disk = SmallDisk.mount(dir.resolve("b.1"), 1024);
         RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1", "b.1", "c.1")) {
@@ -116,7 +116,7 @@ class DiskRaftIT {
         log.stage(own);
         log.compact(own, index);
       }
-      Files.write(entries, before); // as if the power had gone before the log was cut
+      Files.write(entries, before); // as if power failed before the log was truncated
       group.start("a.1");
       assertThat(a.machine.installs()).isEqualTo(1);
       assertThat(a.machine.applied()).containsExactlyElementsOf(group.acknowledged);
@@ -159,7 +159,7 @@ class DiskRaftIT {
     }
   }
 
-  /** Takes its time for each append. */
+  /** Delays each append. */
   private record SlowFiles(LogFiles files) implements LogFiles {
     @Override
     public Optional<byte[]> read(String name) throws IOException {
@@ -212,7 +212,7 @@ class DiskRaftIT {
     }
   }
 
-  /** The whole way: what is damaged is refused, and a new member with an empty log takes over. */
+  /** End to end: the damaged log is rejected, and a new member with an empty log takes over. */
   @Test
   void a_damaged_member_is_removed_and_comes_back_under_a_new_id() throws Exception {
     try (RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1", "b.1", "c.1")) {
@@ -238,7 +238,7 @@ class DiskRaftIT {
     }
   }
 
-  /** What a power cut leaves: two logs end in a record that was begun, then all three in zeros. */
+  /** Simulates power cuts: first two logs end in a torn record, then all three end in zeros. */
   @Test
   void three_that_lose_power_while_they_write_come_back_by_themselves() throws Exception {
     try (RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1", "b.1", "c.1")) {
@@ -288,9 +288,9 @@ class DiskRaftIT {
       group.kill(a);
       Path entries = a.config.dir().resolve("entries");
       byte[] content = Files.readAllBytes(entries);
-      content[content.length - 2] ^= 1; // behind it is only the mark of the end
+      content[content.length - 2] ^= 1; // only the end marker follows
       Files.write(entries, content);
-      Files.deleteIfExists(a.config.dir().resolve("commit")); // the hint went with the power
+      Files.deleteIfExists(a.config.dir().resolve("commit")); // the power cut lost this hint
       assertThatThrownBy(() -> group.start("a.1"))
           .isExactlyInstanceOf(RaftStartException.class)
           .hasMessageContaining("--accept-cut");

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class EntryCodecTest {
   private static final Node NODE = node("n1").build();
 
-  /** An entry as it was before it said who asked for it and when. */
+  /** The old entry format, without requester and timestamp. */
   private record OldTransaction(
       long term, long clusterMillis, List<String> answered, List<OldChange> changes) {}
 

@@ -19,7 +19,7 @@ class LossAtStartTest {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
   private final SimulatedDisk disk = new SimulatedDisk();
 
-  /** A log of these voters whose last record has changed. */
+  /** Returns a log with the given voters and a corrupt last record. */
   private ChecksummedLog damaged(List<String> voters) {
     ChecksummedLog log = ChecksummedLog.open(disk, SimulatedDisk.CIPHER);
     log.append(1, List.of(VoterHistory.entry(1, voters)));
@@ -67,7 +67,7 @@ class LossAtStartTest {
     assertThat(log.lost()).isEmpty();
   }
 
-  /** The others, whose votes do not count any more, may have the record. */
+  /** The other members may have the lost record, but a forced new cluster excludes them. */
   @Test
   void whoever_makes_the_swarm_anew_gives_it_up_by_name() {
     ChecksummedLog log = damaged(THREE);

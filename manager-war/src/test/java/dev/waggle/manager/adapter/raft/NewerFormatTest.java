@@ -27,7 +27,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** R16: what a learner makes of entries and snapshots of a format that it does not know. */
+/** R16: how a learner handles entries and snapshots of a format that it does not know. */
 class NewerFormatTest {
   private static final List<String> VOTERS = List.of("b.1");
 
@@ -95,7 +95,7 @@ class NewerFormatTest {
     assertThat(kept.lastAppended()).isZero();
   }
 
-  /** Reads as the state of a manager does. */
+  /** Decodes entries and snapshots as the manager's state machine does. */
   private static final class Reader implements StateMachine {
     private long applied;
 

@@ -26,7 +26,7 @@ import org.jgroups.protocols.TP;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real group of one: what it took is there after a restart, with and without a snapshot. */
+/** A real one-member group must keep its writes across a restart, with or without a snapshot. */
 class OneMemberRaftIT {
   private static final LogCipher CIPHER = LogCipher.of(Map.of(1, new byte[32]));
 
@@ -93,7 +93,7 @@ class OneMemberRaftIT {
     }
   }
 
-  /** Interrupts whoever opened the group while that waits for the first snapshot. */
+  /** Interrupts the thread that opens the group while it waits for the first snapshot. */
   private static final class Interrupting implements StateMachine {
     private final Thread caller = Thread.currentThread();
     private long index;
@@ -124,7 +124,7 @@ class OneMemberRaftIT {
     public void leadership(Leadership leadership) {}
   }
 
-  /** It says that the process ends: what was begun is not undone then. */
+  /** An interrupt means that the process is stopping, so the caller must not roll back. */
   @Test
   void an_interrupt_while_a_new_life_begins_is_left_to_the_caller() {
     assertThatThrownBy(

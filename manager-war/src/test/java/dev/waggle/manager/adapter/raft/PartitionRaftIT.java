@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Members that live but do not hear each other, or meet with unequal terms. */
+/** Tests members that are partitioned, or that reconnect with different terms. */
 class PartitionRaftIT {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
 
@@ -126,7 +126,7 @@ class PartitionRaftIT {
         RaftConfig.group(new ClusterId("t".repeat(25)), new Epoch(1, "a")));
   }
 
-  /** Both begin epoch 2, each its own. */
+  /** Each survivor starts its own epoch 2. */
   @Test
   void r11_two_survivors_that_are_forced_at_once_do_not_mix() throws Exception {
     String one = RaftConfig.group(SWARM, new Epoch(2, "a"));
@@ -139,7 +139,7 @@ class PartitionRaftIT {
     }
   }
 
-  /** Two that are each the only voter, and know of each other's address. */
+  /** Two single-voter groups that know each other's address. */
   private final class Pair implements AutoCloseable {
     private final RecordingMachine first = new RecordingMachine();
     private final RecordingMachine second = new RecordingMachine();

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What managers of an older version say and read, while all are exchanged one after the other. */
+/** Tests wire compatibility with older managers, as needed during a rolling upgrade. */
 class RaftMessageCodecTest {
   /** Kind, term, term of the round, granted, pre-vote. */
   private static final int OLD_ANSWER = 1 + 8 + 8 + 1 + 1;
@@ -43,7 +43,7 @@ class RaftMessageCodecTest {
     assertThat(RaftMessageCodec.decode(both, 0, both.length)).isEqualTo(end);
   }
 
-  /** Each as version 1c6774b sends it; the list of voters also lies so in the log. */
+  /** The bytes are those of version 1c6774b. The log stores the voter list in the same format. */
   @Test
   void each_message_has_the_bytes_that_released_managers_know() throws Exception {
     LogEntry voters = VoterHistory.entry(3, List.of("ä.1", "b.1"));

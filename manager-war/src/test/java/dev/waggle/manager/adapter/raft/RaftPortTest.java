@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Ports of managers on loopback, beside peers who do not say who they are. */
+/** Tests managers' Raft ports on loopback, including with unauthenticated peers. */
 class RaftPortTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration LONG = Duration.ofMinutes(10);
@@ -161,7 +161,7 @@ class RaftPortTest {
             });
   }
 
-  /** The other side's end of it was lost with the line: a's, of an earlier start, is still open. */
+  /** A network outage can hide a close, leaving a half-open connection from a's previous run. */
   @Test
   void a_line_that_brings_nothing_gives_way_to_a_new_one() throws Exception {
     Duration limit = Duration.ofSeconds(3);
@@ -182,7 +182,7 @@ class RaftPortTest {
             });
   }
 
-  /** A closed one still has what TLS has read. */
+  /** A closed socket still holds its TLS buffers. */
   @Test
   void a_stranger_that_has_gone_is_not_held_until_the_limit() throws Exception {
     Manager a = new Manager(LONG);
@@ -202,7 +202,7 @@ class RaftPortTest {
     return new WeakReference<>(stranger);
   }
 
-  /** A sender found the port open, and comes to its line when all lines are closed. */
+  /** A sender may see the port open, but ask for its connection only after the port has closed. */
   @Test
   void nobody_is_dialled_by_a_closed_port() throws Exception {
     Manager a = new Manager(LONG);

@@ -39,8 +39,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * That the classes in the JGroups stack judge nothing themselves: what comes is judged by the rules
- * on the library's one thread, and the library's own messages are not read.
+ * Checks that the classes in the JGroups stack make no decisions. They pass incoming messages to
+ * the Raft rules on the library's single thread, and ignore the library's own messages.
  */
 class RaftProtocolTest {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
@@ -104,7 +104,6 @@ class RaftProtocolTest {
     assertThat(log.lastAppended()).isEqualTo(1);
   }
 
-  /** What it means is not guessed. */
   @Test
   void r16_a_message_of_another_format_is_not_read() throws Exception {
     Append append = new Append(9, 1, 1, List.of(), 1, 0);
@@ -128,7 +127,7 @@ class RaftProtocolTest {
     assertThat(running.status().failure()).isEmpty();
   }
 
-  /** R15. */
+  /** Covers rule R15 of docs/design/raft-rules.md. */
   @Test
   void a_raft_id_twice_in_the_view_is_told_to_the_node() {
     election.handleView(View.create(me, 1, me, other, RaftAddresses.random("b.1")));
@@ -146,7 +145,7 @@ class RaftProtocolTest {
     assertThat(election.isVotingThreadRunning()).isFalse();
   }
 
-  /** They are part of each message. */
+  /** The protocol ids are part of every message. */
   @Test
   void released_managers_know_the_numbers_of_the_protocols() {
     SilenceDetector detector =

@@ -48,7 +48,7 @@ class SendersRaftIT {
     assertThat(bundler.dests()).isEmpty();
   }
 
-  /** A voter is talked to though it is out of the view, and comes back with another address. */
+  /** A voter outside the view still gets messages, and has a new address after a restart. */
   @Test
   void the_sender_to_an_earlier_life_of_a_member_ends_with_the_next_leave() throws Exception {
     try (RealGroup group = RealGroup.of(dir, RaftTuning.DEFAULT, "a.1")) {
@@ -87,7 +87,7 @@ class SendersRaftIT {
           new EmptyMessage(member) {
             @Override
             public int size() {
-              taken.set(true); // only the sender asks
+              taken.set(true); // only the sender thread calls size()
               return super.size();
             }
           });
@@ -123,7 +123,7 @@ class SendersRaftIT {
     }
   }
 
-  /** Holds up the first who has missed its sender, just before that one makes it. */
+  /** An address that delays the first thread between its failed sender lookup and the creation. */
   private static final class Hesitant extends UUID {
     private final CountDownLatch missed = new CountDownLatch(1);
     private final AtomicInteger lookUps = new AtomicInteger();

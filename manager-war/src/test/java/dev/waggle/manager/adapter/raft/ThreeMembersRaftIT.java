@@ -25,7 +25,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real members over real JGroups channels: joining, losing, coming back. */
+/** Tests members that join, fail and rejoin over real JGroups channels. */
 class ThreeMembersRaftIT {
   private static final RaftTuning SMALL_SNAPSHOTS =
       RaftTuning.DEFAULT.withSnapshotEntries(50).withSlowFollowerEntries(5);
@@ -117,7 +117,7 @@ class ThreeMembersRaftIT {
       group.await("caught up", () -> b.machine.applied().equals(group.acknowledged));
       RealGroup.Member a = group.members.get("a.1");
       group.stop(b);
-      // a alone wrote that b votes; b has never seen that entry
+      // Only a's log has the entry that makes b a voter.
       group.stop(a);
       appendVoters(a, List.of("a.1", "b.1"));
       group.start("a.1", List.of("a.1", "b.1"));

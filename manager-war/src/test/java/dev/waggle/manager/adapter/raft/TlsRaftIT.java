@@ -29,7 +29,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Managers speak TLS 1.3 and both sides show a certificate; whoever cannot stays out. */
+/** Checks that Raft connections require mutual TLS 1.3. */
 class TlsRaftIT {
   @TempDir private Path dir;
 
@@ -57,7 +57,7 @@ class TlsRaftIT {
     }
   }
 
-  /** The kernel of a frozen process goes on accepting connections, and nobody speaks there. */
+  /** The kernel still accepts connections for a frozen process, which never responds. */
   @Test
   void a_frozen_manager_and_strangers_who_trickle_keep_no_other_out() throws Exception {
     try (RealGroup group = new RealGroup(dir, RaftTuning.DEFAULT).withTls(context())) {

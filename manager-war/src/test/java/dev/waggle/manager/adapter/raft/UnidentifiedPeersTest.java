@@ -12,7 +12,7 @@ class UnidentifiedPeersTest {
 
   private final UnidentifiedPeers peers = new UnidentifiedPeers(MANAGER::equals);
 
-  /** Of this address, connected to nobody. */
+  /** An unconnected socket that reports the given remote address. */
   private static final class From extends Socket {
     private final InetAddress address;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The fields of {@code SpecFieldTable} that the managers act on, warn of or refuse. */
 class FieldEffectsTest {
-  /** Many rows share their request without the field. */
+  /** Caches results, since many rows have the same baseline request. */
   private static final Map<String, List<Object>> PLAYED = new ConcurrentHashMap<>();
 
   static Stream<Row> decisions() {
@@ -64,7 +64,7 @@ class FieldEffectsTest {
   @MethodSource("warnings")
   void the_client_is_warned(Row row) {
     assertThat(with(row).warnings()).hasSize(1);
-    // A reference to a config needs either a file or this.
+    // A config reference needs either File or Runtime.
     if (!row.path().endsWith("Configs[].Runtime")) {
       assertThat(without(row).warnings()).isEmpty();
     }
@@ -83,7 +83,7 @@ class FieldEffectsTest {
     assertThat(with(row).shown()).isNotEqualTo(without(row).shown());
   }
 
-  /** Else each comparison of decisions would pass. */
+  /** A control: if decisions always differed, the tests for an effect would prove nothing. */
   @Test
   void a_field_without_an_effect_changes_no_decision() {
     Stream.concat(warnings(), shown().filter(row -> row.path().equals("Labels")))
@@ -103,7 +103,7 @@ class FieldEffectsTest {
         .containsExactly("TaskTemplate.Future has no effect: Waggle does not know this field");
   }
 
-  /** The codec keeps none in a union. */
+  /** Skips union types, in which the codec keeps no unknown fields. */
   private static void namesUnknownFields(Class<? extends Record> root) {
     List<String> objects = new FieldPaths(root).objects();
     for (String object : objects) {

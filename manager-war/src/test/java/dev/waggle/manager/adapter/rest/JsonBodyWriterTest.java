@@ -37,7 +37,7 @@ class JsonBodyWriterTest {
     assertThat(headers.getFirst("Content-Length")).isEqualTo("17");
   }
 
-  /** 100 MB, of which the client takes each part before the next is made. */
+  /** Streams 100 MB. The client must receive each part before the next is produced. */
   @Test
   void a_large_answer_is_made_while_it_is_read() throws IOException {
     AtomicInteger made = new AtomicInteger();

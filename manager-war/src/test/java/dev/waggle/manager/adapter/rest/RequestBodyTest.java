@@ -30,7 +30,7 @@ class RequestBodyTest {
         StandardCharsets.UTF_16LE,
         "invalid character '\\x00' looking for beginning of object key string");
     assertRefused("{\"Name\":\"é\"}", StandardCharsets.ISO_8859_1, "a string is not UTF-8");
-    // A slash in two bytes.
+    // An overlong UTF-8 encoding of a slash.
     assertRefused("{\"Name\":\"\300\257\"}", StandardCharsets.ISO_8859_1, "a string is not UTF-8");
   }
 

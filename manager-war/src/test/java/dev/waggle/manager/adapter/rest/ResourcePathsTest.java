@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A request goes to the class whose path has the most letters in common with it, and to no other,
- * even if no method there takes it (Jakarta REST 3.7.2).
+ * A request goes only to the resource class whose path matches the most literal characters, even if
+ * none of its methods matches (Jakarta REST 3.7.2).
  */
 class ResourcePathsTest {
   private static final Pattern PARAMETER = Pattern.compile("\\{\\w+(?:: *([^}]+))?}");
@@ -57,7 +57,7 @@ class ResourcePathsTest {
     return above.equals("/") ? path : above + path;
   }
 
-  /** What the template takes when its parameters are a word of a path, or of none. */
+  /** Returns sample paths for the template, using "x" and resource paths as parameter values. */
   private static Set<String> paths(String template) {
     return Stream.concat(Stream.of("x"), RESOURCES.stream().map(type -> path(type).substring(1)))
         .filter(word -> !word.isEmpty())

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SwarmResourceTest {
-  /** Ends a request that was decided: without a server there is nothing to make an answer of. */
+  /** Aborts a request after its command ran, since building a response needs a server. */
   private static final class Decided extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
@@ -52,7 +52,7 @@ class SwarmResourceTest {
     return runner.state().cluster().orElseThrow();
   }
 
-  /** As the server calls it: each parameter by its name in the query. */
+  /** Calls the resource as the server does, binding query parameters by name. */
   private JoinTokens update(Map<String, String> query) {
     Method update =
         Stream.of(SwarmResource.class.getMethods())
@@ -65,7 +65,7 @@ class SwarmResourceTest {
             .map(parameter -> parameter.getAnnotation(QueryParam.class))
             .map(named -> named == null ? body : query.getOrDefault(named.value(), ""))
             .toArray();
-    // Membership is no part of it.
+    // An update does not use the membership argument.
     SwarmResource resource = new SwarmResource(null, proposals, new Roots(InstantSource.system()));
     assertThatThrownBy(() -> update.invoke(resource, arguments)).hasCauseInstanceOf(Decided.class);
     return swarm().joinTokens().orElseThrow();

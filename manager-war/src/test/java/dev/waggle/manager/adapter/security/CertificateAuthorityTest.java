@@ -53,7 +53,7 @@ class CertificateAuthorityTest {
         .containsExactly(List.of(2, "swarm-worker"), List.of(2, Swarm.NODE.value()));
   }
 
-  /** Nodes trust the root's key, which they were given; else the swarm would end with the root. */
+  /** Nodes trust the root's key, so the swarm keeps working after the root certificate expires. */
   @Test
   void the_end_of_the_root_is_not_the_end_of_the_swarm() throws Exception {
     InstantSource later =

@@ -77,7 +77,7 @@ class ExternalRootsTest {
     return NodeCertificate.of(key.pem(), signed + kept.links(), kept.caCertPem());
   }
 
-  /** Nodes of two steps in a row accept each other. */
+  /** Rotates the root, and checks that nodes at consecutive steps trust each other. */
   private void rotate(CaConfig asked) throws GeneralSecurityException {
     NodeCertificate before = issue();
     swarm.runner.done(swarm.update(asked));

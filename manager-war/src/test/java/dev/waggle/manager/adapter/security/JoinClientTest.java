@@ -48,7 +48,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Against a manager made of the JDK's own HTTPS server. */
+/** Runs against a fake manager built on the JDK's HTTPS server. */
 class JoinClientTest {
   private static final NodeId NEW_NODE = new NodeId("rdza8c0000000000000000000");
   private static final Duration BUDGET = Duration.ofSeconds(30);
@@ -96,7 +96,7 @@ class JoinClientTest {
     assertThat(granted.grant().seat()).isEmpty();
   }
 
-  /** In a JVM of its own: with two processors, Java 17 would not use the pool. */
+  /** Forks a JVM to set the pool size: with two processors, Java 17 would not use the pool. */
   @Test
   void a_join_needs_no_thread_of_the_common_pool() throws Exception {
     Process jvm =
@@ -183,7 +183,7 @@ class JoinClientTest {
     refusedAsUntrusted(swarm.certificate(Role.WORKER));
   }
 
-  /** A clock is wrong, here or there, or the manager is about to have its next certificate. */
+  /** Either side's clock may be wrong, or the manager may be about to renew its certificate. */
   @Test
   void a_manager_whose_certificate_does_not_count_now_gets_no_token_and_is_asked_again()
       throws Exception {
@@ -283,7 +283,7 @@ class JoinClientTest {
     return client.join(address(), request(tokens.worker()), key);
   }
 
-  /** No leader, a deadline, a broken connection to the leader, a slow body. */
+  /** These codes mean no leader, a deadline, a broken connection to the leader, or a slow body. */
   @Test
   void an_error_that_decides_nothing_is_no_refusal() throws Exception {
     for (int code : new int[] {500, 502, 408}) {

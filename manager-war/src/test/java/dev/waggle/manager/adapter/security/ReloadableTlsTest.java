@@ -68,7 +68,7 @@ class ReloadableTlsTest {
   void another_swarms_certificate_is_refused() throws Exception {
     refusedByServer(
         tls(Role.MANAGER).context(PeerRule.MEMBER),
-        // Trusts the server, so that only the server can be the one who refuses.
+        // The client trusts the server, so any rejection comes from the server.
         trustingAll(new Swarm().certificate(Role.MANAGER)),
         "Path does not chain with any of the trust anchors");
   }
@@ -230,7 +230,7 @@ class ReloadableTlsTest {
     }
   }
 
-  /** Whom the server sees; the byte makes the client take in the ticket for resuming. */
+  /** Returns the client identity that the server sees. The read receives the session ticket. */
   private static Identity greeted(SSLContext client, SSLServerSocket listener) throws Exception {
     CompletableFuture<SSLSession> serving = serve(listener);
     try (SSLSocket socket = connect(client, listener)) {
@@ -270,7 +270,7 @@ class ReloadableTlsTest {
             socket.setSoTimeout(30_000);
             socket.startHandshake();
             socket.getOutputStream().write('!');
-            // Before the close, which waits for the client's.
+            // Complete first, since close() waits for the client to close.
             done.complete(socket.getSession());
           } catch (IOException e) {
             done.completeExceptionally(e);

@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rotations with real certificates, among nodes that ask, write and report at any time, lose
- * answers and join, while leaders change and the operator rotates again or goes back to an earlier
- * root.
+ * Rotates the root CA with real certificates. Nodes request, store and report certificates at
+ * random times, lose responses and join. Meanwhile leaders change, and the operator rotates again
+ * or returns to an earlier root.
  */
 class RootRotationPropertyTest {
   private final RotatingSwarm swarm = new RotatingSwarm();
@@ -93,7 +93,7 @@ class RootRotationPropertyTest {
         feeds = new SessionFeeds(dispatcher);
       }
       case 3 -> one.granted = Optional.empty();
-      case 4 -> one.told = true; // its certificate is old
+      case 4 -> one.told = true; // a routine renewal is due
       case 5 -> {
         if (members.size() < 3) {
           join(
@@ -168,7 +168,7 @@ class RootRotationPropertyTest {
       shown = NodeCertificate.of(held);
     }
 
-    /** One half of it: the request, or keeping the answer. */
+    /** Performs the next half of a renewal: sends the request, or stores the response. */
     void renew() throws GeneralSecurityException {
       if (granted.isPresent()) {
         held = granted.get();

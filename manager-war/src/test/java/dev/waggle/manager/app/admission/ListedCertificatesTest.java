@@ -58,7 +58,7 @@ class ListedCertificatesTest {
         NodeKey.generate().request(), new Identity(to, Role.MANAGER, CLUSTER), Duration.ZERO);
   }
 
-  /** Of a renewal that this state has not seen, or that somebody with the CA's key has forged. */
+  /** Returns a valid but unlisted certificate, as from a missed renewal or a stolen CA key. */
   private X509Certificate unknown(NodeId to) throws GeneralSecurityException {
     return IssuedCertificates.of(signed(to)).newest().orElseThrow();
   }
@@ -107,7 +107,7 @@ class ListedCertificatesTest {
     now = now.plus(Duration.ofDays(2));
     issued(M1);
     issued(M1);
-    now = now.minus(Duration.ofHours(1)); // the next leader's clock
+    now = now.minus(Duration.ofHours(1)); // the next leader's clock is behind
 
     assertThat(known.keepsOutOfLog(unknown(M1), false)).isFalse();
     assertThat(known.keepsOutOfLog(old, false)).isTrue();
@@ -170,7 +170,7 @@ class ListedCertificatesTest {
     assertThat(known.worth(shown, aYearAhead, () -> false)).isEqualTo(Worth.FORGOTTEN);
   }
 
-  /** It may get the certificate of a worker, and stays out of the log. */
+  /** A former manager may renew as a worker, but cannot join the Raft group. */
   @Test
   void who_is_no_manager_any_more_is_none_by_an_old_certificate() throws Exception {
     X509Certificate shown = issued(nodeId("w1"));

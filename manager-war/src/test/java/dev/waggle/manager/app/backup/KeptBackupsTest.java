@@ -112,7 +112,7 @@ class KeptBackupsTest {
     assertThat(state.networks().stream().map(Network::name)).contains("six");
   }
 
-  /** On a new machine. */
+  /** Restores the backup as a new machine would. */
   private static ClusterState restored(String name, String passphrase) throws IOException {
     RestoredState read;
     try (InputStream file = KeptBackupsTest.class.getResourceAsStream(name)) {

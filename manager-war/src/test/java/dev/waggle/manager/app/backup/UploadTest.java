@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A node keeps only parts that continue each other, within its limits. */
+/** A node accepts only contiguous parts of a backup upload, within its size limit. */
 class UploadTest {
   private final Upload upload = new Upload(10);
 

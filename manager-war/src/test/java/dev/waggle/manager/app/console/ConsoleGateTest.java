@@ -78,7 +78,7 @@ class ConsoleGateTest {
           .containsEntry("x-content-type-options", "nosniff")
           .containsKey("content-type");
 
-      // On the same connection, which has shown a session.
+      // An earlier authenticated request on this connection must not count.
       assertThat(wire.get(VIEW).status()).isEqualTo(401);
       assertThat(wire.get(VIEW, anna.cookie()).status()).isEqualTo(401);
       assertThat(wire.get(VIEW, anna.key()).status()).isEqualTo(401);
@@ -201,7 +201,7 @@ class ConsoleGateTest {
     ConsoleManager.Browser anna = manager.signIn(ConsoleRole.VIEWER);
     String large = "Content-Length: " + (GateLimits.STRANGERS_BODY + 1);
     AtomicReference<Wire> known = new AtomicReference<>();
-    // On a busy machine a connection's time as a stranger may be over before its first request.
+    // Retry: on a busy machine an unauthenticated connection may time out before its request.
     await()
         .ignoreExceptions()
         .pollDelay(Duration.ZERO)

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What ends with an administrator's session. */
+/** Tests what is revoked when an administrator's session ends. */
 @Timeout(60)
 class EndedSessionsTest {
   @TempDir private Path dir;

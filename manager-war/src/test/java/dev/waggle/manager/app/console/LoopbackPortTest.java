@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What another user of the machine gains by taking the plain port while it is free. */
+/** Tests the defences against a local user who binds the console's HTTP port while it is free. */
 @Timeout(60)
 class LoopbackPortTest {
   private static final String ADMINISTRATORS = "/waggle/v1/console/sessions";
@@ -59,7 +59,7 @@ class LoopbackPortTest {
     manager.close();
   }
 
-  /** Where browsers look for a name below localhost, as far as this machine has it. */
+  /** Returns this machine's loopback addresses that browsers try for *.localhost. */
   private static List<InetAddress> loopbacks() throws IOException {
     List<InetAddress> found = new ArrayList<>();
     for (String literal : List.of("127.0.0.1", "::1")) {

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Links, sessions and the listener's life at one manager. */
+/** Tests sign-in links, sessions and the listener's lifecycle on one manager. */
 @Timeout(60)
 class ReceptionTest {
   private static final ConsoleOptions LOOPBACK =

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is left for the others when a session takes all that it gets. */
+/** Checks that a session that exhausts its quotas leaves capacity for other callers. */
 @Timeout(120)
 class SessionSharesTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
@@ -98,7 +98,7 @@ class SessionSharesTest {
     return wire;
   }
 
-  /** The status of the answer to a head that announces a body: 100 if the body may come. */
+  /** Sends headers with "Expect: 100-continue" and returns the response status. */
   private int announce(ConsoleManager.Browser by, int bytes) throws IOException {
     String[] headers = by.with("Content-Length: " + bytes, "Expect: 100-continue");
     return Answer.readHead(hold(manager.connect()).request("POST", PLAN, headers).in).status();
@@ -147,7 +147,7 @@ class SessionSharesTest {
     assertThat(post(manager.signIn(VIEWER))).isEqualTo(200);
   }
 
-  /** Opens streams until one is refused, and says how many it got. */
+  /** Opens streams until one is refused, and returns how many succeeded. */
   private int streams(ConsoleManager.Browser by, String target) throws IOException {
     for (int count = 0; ; count++) {
       Wire wire = manager.connect().request("GET", target, by.with(STREAM));

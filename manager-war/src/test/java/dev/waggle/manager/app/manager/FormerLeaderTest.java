@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A manager that follows listens to the others' parts of the log, and makes use of it later. */
+/** A follower tracks its last Raft contact with each manager, and uses that once it leads. */
 class FormerLeaderTest {
   private static final NodeId M1 = nodeId("m1");
   private static final NodeId M2 = nodeId("m2");
@@ -82,7 +82,7 @@ class FormerLeaderTest {
     control.close();
   }
 
-  /** Lets a second pass, and waits until the control thread has looked in it whom it hears. */
+  /** Advances one second and waits until the control thread has polled the reachable managers. */
   private void second() {
     long then = clock.addAndGet(TimeUnit.SECONDS.toNanos(1));
     control.post(() -> {});
@@ -96,7 +96,7 @@ class FormerLeaderTest {
     LeadingControl.got(leads);
   }
 
-  /** After two seconds of leading it would have no reason to ask yet: three without a beat. */
+  /** A probe needs three seconds without a heartbeat, and this manager has led for only two. */
   @Test
   void the_silence_of_the_former_leader_counts_from_before_this_one_led() throws Exception {
     control.restored(state);

@@ -53,7 +53,7 @@ class MachineProbesTest {
   private static final NodeId AWAY = new NodeId("ccccccccccccccccccccccccc");
   private static final NodeId ASKED = new NodeId("ddddddddddddddddddddddddd");
 
-  /** Names no machine: this manager finds nobody there, whatever the other one says. */
+  /** Has an empty address, so the local probe always fails. */
   private static final ProbeRequest REQUEST = new ProbeRequest(ASKED, "", 4711);
 
   private final List<ProbeResult> results = new CopyOnWriteArrayList<>();
@@ -61,7 +61,7 @@ class MachineProbesTest {
   private final MachineProbes probes;
   private HttpsServer other;
 
-  /** By the query. At first as a manager that probes one machine a request. */
+  /** Maps queries to responses. The default fakes a manager that probes one machine per request. */
   private volatile UnaryOperator<String> answers = query -> "{\"Answered\":true}";
 
   MachineProbesTest() throws GeneralSecurityException {
@@ -101,7 +101,7 @@ class MachineProbesTest {
     other.stop(0);
   }
 
-  /** Asked several times, as the leader does it: on a busy machine an answer may come too late. */
+  /** Probes repeatedly, as the leader does, since on a busy machine a response may be late. */
   @Test
   void each_other_manager_says_what_it_found_and_one_that_is_away_says_nothing() throws Exception {
     int closed;
@@ -112,7 +112,7 @@ class MachineProbesTest {
     NodeIdentity self =
         Identities.MANAGER.withManagers(
             List.of(
-                new ManagerAddress(ASKED, open), // it would always find itself
+                new ManagerAddress(ASKED, open), // must not be asked to probe itself
                 new ManagerAddress(AWAY, "127.0.0.1:" + closed),
                 new ManagerAddress(OTHER, open)));
     ProbeResult found = new ProbeResult(ASKED, OTHER, true, 4711);
@@ -147,7 +147,7 @@ class MachineProbesTest {
     assertThat(opinionsOn(12)).allMatch(ProbeResult::answered);
   }
 
-  /** The addresses name no machine; each has its number, which is also the time of its probe. */
+  /** Returns the other manager's results for dummy addresses. Each probe's time is its index. */
   private Set<ProbeResult> opinionsOn(int machines) {
     String open = "127.0.0.1:" + other.getAddress().getPort();
     NodeIdentity self = Identities.MANAGER.withManagers(List.of(new ManagerAddress(OTHER, open)));

@@ -64,7 +64,7 @@ class RequestProposalsTest {
     assertThat(callers).containsExactly("uid 0 @ node1", "uid 0 @ node1");
   }
 
-  /** Tells whose command it becomes. */
+  /** A command that reports the caller it is attributed to. */
   private record Named(Consumer<String> callers) implements Command<String> {
     @Override
     public Verdict<String> decide(Draft draft, DecisionContext context) {

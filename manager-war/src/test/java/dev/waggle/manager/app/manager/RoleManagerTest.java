@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class RoleManagerTest {
-  /** Fails as a class does that cannot be loaded. */
+  /** Simulates a class loading failure. */
   private static final class Broken implements RoleManager.Seats {
     private final CountDownLatch checks = new CountDownLatch(2);
 

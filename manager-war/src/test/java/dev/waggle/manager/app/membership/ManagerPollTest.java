@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ManagerPollTest {
   private static final NodeId LOCKED = new NodeId("l".repeat(25));
 
-  /** Longer than the patience of a probe, which is repeated; this question is not. */
+  /** Exceeds a probe's timeout. Probes are retried, but this poll is not, so it waits longer. */
   private static final Duration LATE = Duration.ofMillis(700);
 
   private final ManagerAddress off =

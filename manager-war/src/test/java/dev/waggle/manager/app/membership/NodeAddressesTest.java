@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** On any machine: one that has loopback, and no address that is reserved for documentation. */
+/** Assumes only that the machine has loopback and no address reserved for documentation. */
 class NodeAddressesTest {
   private static final String HERE = "127.0.0.1";
   private static final String NOT_HERE = "192.0.2.7";
 
-  /** Started so that it would take another address wherever it may. */
+  /** Configured with other addresses than the stored ones, so that any switch is visible. */
   private final NodeAddresses addresses =
       new NodeAddresses(Optional.of(NOT_HERE + ":2377"), Optional.empty(), Optional.of(HERE));
 

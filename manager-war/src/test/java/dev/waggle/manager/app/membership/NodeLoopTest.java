@@ -30,7 +30,7 @@ class NodeLoopTest {
   private final CompletableFuture<Boolean> hanging = new CompletableFuture<>();
   private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
 
-  /** The trouble comes before the first action or query of that kind. */
+  /** Returns a loop that runs {@code trouble} before the first action or query of that kind. */
   private NodeLoop loop(Class<?> kind, Runnable trouble) {
     AtomicBoolean first = new AtomicBoolean(true);
     Consumer<Object> before =

@@ -239,7 +239,7 @@ class ControlPlaneTest {
     assertThat(keys(world.proposal())).containsExactly(PlaneHarness.id("d4"));
   }
 
-  /** A command may end the task or add the label from which a pin follows: no later round would. */
+  /** Ending a task or adding a label can imply a volume pin, which a later round would miss. */
   @Test
   void nodes_that_a_command_changes_through_a_decider_stand_in_its_entry_up_to_the_limit() {
     world.with(new ControlLimits(10, 10, 100, 300, 5_000, 15_000, 100), 100);
@@ -379,7 +379,7 @@ class ControlPlaneTest {
     assertThat(holds(world.plane().state(), "a")).isFalse();
   }
 
-  /** Makes one secret more each time it is decided. */
+  /** Returns a command that adds a secret each time it runs. */
   private static Command<String> counting() {
     return Command.of(
         result -> result,

@@ -183,7 +183,7 @@ class FullStateTest {
     return ServiceCommands.create(spec(mode), Optional.empty());
   }
 
-  /** With an environment of so many characters. */
+  /** Creates a service whose environment has {@code env} characters. */
   private static Command<ServiceId> service(ServiceMode mode, int env) {
     ContainerSpec container = ContainerSpec.of("alpine").withEnv(List.of("x".repeat(env)));
     return ServiceCommands.create(

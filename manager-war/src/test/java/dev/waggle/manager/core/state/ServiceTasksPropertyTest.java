@@ -42,7 +42,7 @@ class ServiceTasksPropertyTest {
     }
   }
 
-  /** The slot, the spec and the node with that number. */
+  /** Checks the indexes for the slot, the spec version and the node with the given number. */
   private static void check(ClusterState state, long number) {
     ServiceTasks counts = state.slotsOf(WEB);
     List<Task> all = state.tasksOf(WEB);

@@ -54,7 +54,7 @@ class ScheduleTest {
     assertThat(after("@daily", "Mars/Olympus", Instant.EPOCH)).isEmpty();
   }
 
-  /** A daemon that wakes each minute, and runs each local time once. */
+  /** The reference is a daemon that wakes each minute and runs each local time once. */
   @ParameterizedTest
   @ValueSource(strings = {"Europe/Berlin", "America/Santiago", "Australia/Lord_Howe"})
   void it_agrees_with_a_plain_search_around_changes_of_summer_time(String name) {

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What a real server said to each recorded spec, and what it then stored. */
+/** Compares validation errors and stored specs with those recorded from Docker. */
 class RecordedSpecsTest {
   private static final Map<Kind, String> DECORATION =
       Map.of(
@@ -45,7 +45,7 @@ class RecordedSpecsTest {
           Kind.UNIMPLEMENTED, 501,
           Kind.UNKNOWN, 500);
 
-  /** Refusals that need the state, the swarm's health or a template engine to be known. */
+  /** Errors that depend on the state, the swarm's health or a template engine. */
   private static final Pattern NOT_OF_THE_SPEC =
       Pattern.compile(
           ".*(already exists|only updates to Labels|in use by|not found|out of sequence"
@@ -144,8 +144,8 @@ class RecordedSpecsTest {
   }
 
   /**
-   * Names of networks are resolved elsewhere, and 20.10 stored them where they were sent; a made-up
-   * field is ours to keep.
+   * Removes known differences: network names are resolved elsewhere, Docker 20.10 stored networks
+   * in the field where they were sent, and only Waggle keeps unknown fields.
    */
   private static ServiceSpec comparable(ServiceSpec original) {
     ServiceSpec spec = OlderApi.request(original, LAST_WITH_TOP_LEVEL_NETWORKS);
@@ -190,7 +190,7 @@ class RecordedSpecsTest {
         .findFirst();
   }
 
-  /** The fault, whichever part of us says it: the codec speaks first. */
+  /** Returns the codec's error, or else the validator's. */
   private static Optional<Violation> fault(Body body) {
     try {
       return faultOf(EngineJson.api().fromJson(body.json().toString(), body.type()), body);

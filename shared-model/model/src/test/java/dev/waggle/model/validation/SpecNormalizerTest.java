@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SpecNormalizerTest {
 
-  /** As an engine 20.10 answers. */
+  /** The expected values are those of Docker 20.10. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Templates of a spec are tried when it is sent; the words are those of a real swarm. */
+/** A spec's templates are validated on submission. The expected messages are Docker's. */
 class SpecTemplatesTest {
   private static final String BAD =
       "template: expansion:1:2: executing \"expansion\" at <.Bad>: can't evaluate field Bad in type"

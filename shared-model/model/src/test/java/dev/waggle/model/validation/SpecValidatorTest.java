@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the recordings do not show. */
+/** Covers validation cases that the Docker recordings lack. */
 class SpecValidatorTest {
   @ParameterizedTest
   @ValueSource(

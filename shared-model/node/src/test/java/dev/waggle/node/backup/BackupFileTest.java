@@ -13,12 +13,12 @@ import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A file is read as it was written, or refused. */
+/** Checks that a backup file is either read back unchanged or rejected. */
 class BackupFileTest {
   private static final String SECRET = "corr\u00e9ct horse";
   private static final int SEALED = ChunkCipher.CHUNK + ChunkCipher.TAG;
 
-  /** One iteration, so that thousands of files cost no time. */
+  /** Uses one key derivation iteration, so that writing thousands of files is fast. */
   private static byte[] written(byte[] content) throws IOException {
     BackupHeader header =
         new BackupHeader(false, 1, Payload.of(new byte[16]), Instant.ofEpochSecond(1_800_000_000));
@@ -33,7 +33,7 @@ class BackupFileTest {
     return BackupFile.of(ByteBuffer.wrap(file));
   }
 
-  /** The first bytes, with a checksum that fits them. */
+  /** Truncates the file and appends a matching checksum. */
   private static byte[] summed(byte[] file, int length) {
     byte[] start = Arrays.copyOf(file, length);
     return ByteBuffer.allocate(length + 32)

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The sweeper on a real engine and registry. The test is the clock, and a leader without specs. */
+/** Runs the sweeper on a real engine and registry. The fake leader has no service specs. */
 class CleanupEngineIT {
   private static final int PORT = 5000;
   private static final String APP = "127.0.0.1:" + PORT + "/app";
@@ -169,7 +169,7 @@ class CleanupEngineIT {
     store.takePulls().forEach(pull -> sweeper.pulled(pull, now));
   }
 
-  /** A new image that only the registry has. */
+  /** Pushes a new image to the registry and removes the local copy. */
   private Build published(String tag) throws Exception {
     Build build = pushed(tag);
     sh("docker rmi $APP:" + tag);

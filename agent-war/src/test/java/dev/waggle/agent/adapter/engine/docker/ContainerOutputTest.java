@@ -11,7 +11,7 @@ import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** What the engines' contract cannot bring about at will. */
+/** Covers output cases that the engine contract test cannot trigger reliably. */
 class ContainerOutputTest {
   private static final String OK = "HTTP/1.0 200 OK\r\n\r\n";
   private static final String TIME = "1970-01-01T00:00:01.000000002Z";

@@ -51,7 +51,7 @@ class ContainerSpecTranslatorTest {
     return request;
   }
 
-  /** The body as it goes to the engine. */
+  /** Returns the request body sent to the engine. */
   private static JsonNode sent(AssignedTask task) {
     return DockerClientConfig.getDefaultObjectMapper().valueToTree(requestFor(task));
   }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a real engine reports of its data, and how tasks guard it. */
+/** Tests a real engine's reports of local data, and the data guards of tasks. */
 class DataEngineIT {
   private static final String WITH_VOLUMES = "with-volumes";
   private static final AtomicInteger TASKS = new AtomicInteger();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is made of answers that a healthy engine rarely gives. */
+/** Tests the handling of unusual engine responses. */
 class DockerEngineTest {
   private static final String LIST = "GET /containers/json";
   private static final String FAULT = "{\"message\":\"out of luck\"}";
@@ -66,7 +66,7 @@ class DockerEngineTest {
         "{\"Id\":\"" + id + "\",\"State\":{\"Status\":\"" + status + "\",\"Pid\":7}}");
   }
 
-  /** One of the engine's list that carries the labels of the task. */
+  /** Returns a container list entry with the task's labels. */
   private String labelled(String id, String name) {
     return """
     {"Id":"%s","Names":["/%s"],"State":"running","Status":"Up 2 seconds","Labels":{
@@ -152,7 +152,7 @@ class DockerEngineTest {
     assertThat(answering.bodies).last().asString().contains("/run/engine.sock");
   }
 
-  /** The node's socket in the place of the engine's, /run/engine.sock. */
+  /** Substitutes the node's socket for the engine's, /run/engine.sock. */
   private SharedSocket shared(Path data) throws IOException {
     SharedSocket socket = new SharedSocket(data, Path.of("/run/engine.sock"));
     Files.createDirectory(socket.directory());
@@ -277,7 +277,7 @@ class DockerEngineTest {
     assertThatThrownBy(() -> engine.create(task)).isInstanceOf(EngineFailure.Unclear.class);
   }
 
-  /** What stands in the engine's place while it starts, such as a proxy, may answer like this. */
+  /** A proxy in front of a starting engine may send such responses. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -90,8 +90,8 @@ class EngineAnswersTest {
   }
 
   /**
-   * Also 500 is about the one container, a port in use say: to spare the engine for it would keep
-   * all others from the node.
+   * A 500 also concerns only one container, such as a port in use. Counting it as an engine failure
+   * would block all other tasks on the node.
    */
   @ParameterizedTest
   @CsvSource({"400, false", "404, false", "409, false", "429, true", "500, false", "503, true"})

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a node does about an engine whose containers or bridges are not as it asked. */
+/** Tests how a node handles containers and bridges that differ from what it requested. */
 class EngineAuditTest {
   private static final String ENGINE_27 = "1.47";
   private static final String ENGINE_28 = "1.48";
@@ -73,7 +73,7 @@ class EngineAuditTest {
     return listed.put("Id", row.name() + "-id").put("Name", row.name()).toString();
   }
 
-  /** The task runs, rightly on ingress, and so on {@code app}. */
+  /** Fakes a running task with correct addresses on ingress and the given ones on {@code app}. */
   private void runsWith(String ip, String mac) {
     runsWith(ip, mac, "");
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** An engine's failure never reads as a lack of data. */
+/** An engine failure must never be reported as missing data. */
 class EngineDisksTest {
   private static final DataQuery QUERY =
       new DataQuery(List.of(""), List.of("/srv/db"), List.of("db"), List.of());

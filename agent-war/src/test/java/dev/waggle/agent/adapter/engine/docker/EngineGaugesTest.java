@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** On a directory that stands for the kernel's files. */
+/** Uses a temporary directory in place of the kernel's /proc and /sys. */
 @EnabledOnOs(OS.LINUX)
 class EngineGaugesTest {
   private static final String ID = "c".repeat(64);

@@ -11,7 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which containers of ended tasks go with their image. */
+/** Tests which containers of finished tasks are removed with their image. */
 class EngineImagesTest {
   private static final String ANONYMOUS = "0a".repeat(32);
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** From the engine's inspect response to the state and error of a task that ran. */
+/** Tests how an inspect response maps to the state and error of a finished task. */
 class ExitReasonsTest {
   private static final String CHECKS =
       """
@@ -30,7 +30,7 @@ class ExitReasonsTest {
 
   @TempDir Path nowhere;
 
-  /** It has two retries, and exited at noon. */
+  /** The container's health check has two retries, and the container exited at noon. */
   private String end(int exitCode, long memory, String moreState) throws IOException {
     answering.answers(
         "GET /containers/c1/json",

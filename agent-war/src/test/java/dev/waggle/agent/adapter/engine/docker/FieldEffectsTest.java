@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The fields of {@code SpecFieldTable} that change what a container is given. */
+/** Tests the fields of {@code SpecFieldTable} that affect a container's configuration. */
 class FieldEffectsTest {
   private static final String FIRST = "1".repeat(25);
   private static final String SECOND = "2".repeat(25);

@@ -81,7 +81,7 @@ class MemoryFilesTest {
     assertThat(Files.readString(paths.get(0))).isEqualTo("one");
   }
 
-  /** For whom the JVM says a question mark. */
+  /** The JVM reports "?" as the name of such a user. */
   @Test
   void a_user_without_a_name_knows_its_files() throws IOException {
     String name = System.getProperty("user.name");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What engines of each version are asked for networks, and what is made of their answers. */
+/** Tests the network requests for each engine version, and the handling of the responses. */
 class NetworkRequestsTest {
   private static final NetworkRow VAULT = LocalSites.network(2, "vault").withInternal(true);
   private static final String NAMESERVER = ",'DNSConfig':{'Nameservers':['192.0.2.53']}";

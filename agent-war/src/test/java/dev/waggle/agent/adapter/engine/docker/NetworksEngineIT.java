@@ -79,7 +79,7 @@ class NetworksEngineIT {
     docker("ps -aq | xargs -r docker rm -f; docker network prune -f");
   }
 
-  /** What the command prints, errors included. */
+  /** Runs the docker command and returns its stdout and stderr. */
   private static String docker(String arguments) throws IOException {
     ProcessBuilder shell = new ProcessBuilder("sh", "-c", "docker " + arguments);
     shell.environment().put("DOCKER_HOST", dockerd.orElseThrow().address().toString());
@@ -245,7 +245,7 @@ class NetworksEngineIT {
     await().until(() -> told.get() == 1);
     run(task(5, to(APP, 5)));
     docker(GUEST.formatted(""));
-    await().during(Duration.ofMillis(300)).until(() -> told.get() == 3); // joined, started
+    await().during(Duration.ofMillis(300)).until(() -> told.get() == 3); // connect, start
   }
 
   @Test

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Images that only those get who have the credentials, as a node pulls them for a task. */
+/** Tests how a node pulls a task's image from a registry that requires credentials. */
 class PrivateRegistryIT {
   private static final Duration BUDGET = Duration.ofSeconds(120);
   private static final int PORT = 5000;
@@ -126,7 +126,7 @@ class PrivateRegistryIT {
         try {
           client.removeImageCmd(name).exec();
         } catch (NotFoundException e) {
-          continue; // it was not pulled, or went with the other name
+          continue; // never pulled, or already removed under its other name
         }
       }
     }
@@ -173,7 +173,7 @@ class PrivateRegistryIT {
     assertRuns(IMAGE, Optional.of(RegistryAccount.of(Payload.of(file)).authFor(IMAGE)));
   }
 
-  /** As docker-py sends them from a credential helper, and as scripts write them. */
+  /** The formats used by docker-py with a credential helper, and by scripts. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The same words in the label and after the docker command give the same {@code HostConfig}. */
+/** Options give the same {@code HostConfig} in the label as on the docker command line. */
 class RunOptionsEngineIT {
   private static final String CDI = "--device a.test/gpu=0 --gpus all --device a.test/gpu=1";
   private static final List<String> LINES =
@@ -81,7 +81,7 @@ class RunOptionsEngineIT {
         words);
   }
 
-  /** A task's container differs from the command's without options, too. */
+  /** Returns the fields that options change. Tasks and CLI containers have different defaults. */
   private static Map<String, JsonNode> changes(JsonNode plain, JsonNode with) {
     return with.propertyStream()
         .filter(field -> !field.getValue().equals(plain.get(field.getKey())))

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verdict on a container without a spare directory, in which nothing can be mounted. */
+/** Tests the check of a container that has no spare directory to mount the socket in. */
 class SocketKeeperTest {
   private static final String OWN = "1 0 8:1 /docker/containers/c1/hostname /etc/hostname rw\n";
   private static final String SOCKET = "2 0 8:1 /data/api/sock%s /run/docker.sock ro\n";

@@ -32,8 +32,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The container of a task as a real swarm makes it, and the container that this node makes of the
- * very same task on the same engine: the engine shows the same of both.
+ * Creates a container for the same task with a real Docker swarm and with this node, on one engine,
+ * and compares the inspect output.
  */
 class SwarmParityIT {
   private static final Duration BUDGET = Duration.ofSeconds(120);
@@ -194,7 +194,7 @@ class SwarmParityIT {
             new DiscreteResourceSpec(Optional.of("SSD"), Optional.of(3L)));
   }
 
-  /** What the engine shows of the service's only container. */
+  /** Creates the service and returns the inspect output of its only container. */
   private JsonNode started(String spec) throws IOException {
     String sent = spec.replace("IMAGE", LocalDockerd.IMAGE);
     for (String name : new String[] {"host", "bridge"}) {
@@ -213,7 +213,7 @@ class SwarmParityIT {
         "/containers/" + status.get("ContainerStatus").get("ContainerID").asText() + "/json");
   }
 
-  /** All that was asked for, without what can only be once. */
+  /** Returns the container's requested configuration, without unique values such as ids. */
   private static String shown(JsonNode container, Task task) throws IOException {
     ObjectNode all = JSON.createObjectNode();
     all.set("Name", container.get("Name"));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a running task says of the parts of its spec that the engine has ignored. */
+/** Tests a running task's warnings about spec fields that the engine ignored. */
 class TaskWarningsTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String MOUNT =
@@ -38,7 +38,7 @@ class TaskWarningsTest {
     return "{" + text.replace('\'', '"') + "}";
   }
 
-  /** The error with which the task becomes Running. */
+  /** Returns the task's error text once it is Running. */
   private String shown(String fields, String info, PortConfig... ports) throws IOException {
     TaskSpec spec = EngineJson.api().fromJson(json(fields), TaskSpec.class);
     AssignedTask plain = TestTasks.assigned(1, TaskState.RUNNING);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Both ways to measure a container agree with {@code docker stats}. */
 class UsageEngineIT {
-  /** 20 MiB that count, 30 MiB of file cache that do not, and all the processor that it gets. */
+  /** Uses 20 MiB of memory, 30 MiB of file cache (not counted) and all available CPU. */
   private static final String LOAD =
       "busybox dd if=/dev/zero of=/dev/shm/a bs=1M count=20;"
           + " busybox dd if=/dev/zero of=/tmp/b bs=1M count=30; echo full; while :; do :; done";

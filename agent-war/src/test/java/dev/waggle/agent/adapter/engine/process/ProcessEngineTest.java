@@ -192,7 +192,7 @@ class ProcessEngineTest extends EngineContractTest {
     return Files.readString(directory(task).resolve("stdout.log")).strip();
   }
 
-  /** Root reads the node's key, and with that every task could rule the swarm. */
+  /** A root task could read the node's key and use it to control the swarm. */
   @Test
   void a_task_is_root_only_if_its_service_says_so() throws IOException {
     String own = System.getProperty("user.name");
@@ -204,7 +204,7 @@ class ProcessEngineTest extends EngineContractTest {
     assertThat(said(started(task(shellWith("id -u", "\"User\":\"" + own + "\""))))).isEqualTo(uid);
   }
 
-  /** User 0 can have another name than root, or none, for which the JVM says a question mark. */
+  /** UID 0 may have a name other than root, or none, which the JVM reports as "?". */
   @Test
   void a_task_is_not_root_whatever_root_is_called() throws IOException {
     String name = System.getProperty("user.name");
@@ -219,7 +219,7 @@ class ProcessEngineTest extends EngineContractTest {
     }
   }
 
-  /** The switch is still root: what it loads must not be the task's. */
+  /** setpriv still runs as root, so it must not load libraries chosen by the task. */
   @Test
   void a_tasks_variables_are_not_those_of_the_switch_to_its_user() throws IOException {
     Path libraries = Files.createDirectory(data.resolve("libraries"));
@@ -229,7 +229,7 @@ class ProcessEngineTest extends EngineContractTest {
     assertThat(said(started(task(spec)))).isEqualTo(libraries.toString());
   }
 
-  /** As with Docker. */
+  /** Docker allows this too. */
   @Test
   void a_directory_that_only_root_reaches_can_be_a_tasks() throws IOException {
     Path hidden = Files.createDirectory(data.resolve("hidden"));
@@ -348,7 +348,7 @@ class ProcessEngineTest extends EngineContractTest {
     await().atMost(BUDGET).until(() -> Signals.processesOf(Optional.empty(), mark).isEmpty());
   }
 
-  /** As a daemon does: its parent has ended long before the task does. */
+  /** Imitates a daemon, whose parent exits long before the task ends. */
   @Test
   void who_has_neither_parent_nor_session_is_killed_too() throws IOException {
     AssignedTask task = running("(setsid sh -c 'sleep 100; true' &); echo; exec sleep 100");

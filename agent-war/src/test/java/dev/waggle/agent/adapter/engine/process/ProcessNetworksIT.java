@@ -41,7 +41,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Processes on bridges. The host is a network namespace that ends with the test. */
+/** Tests process tasks on bridges. The host is a temporary network namespace. */
 @EnabledOnOs(OS.LINUX)
 class ProcessNetworksIT {
   private static final NetworkRow INNER = row("i", 1, true);
@@ -121,7 +121,7 @@ class ProcessNetworksIT {
         .doesNotContain(bridge(OUTER));
   }
 
-  /** As a connection does that cannot be closed: the address would be there twice one day. */
+  /** A lingering connection can hold the namespace. Its link would duplicate a reused address. */
   @Test
   void a_removed_task_has_no_link_though_something_holds_its_namespace() throws IOException {
     keep(OUTER);

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the engines' contract cannot bring about at will. */
+/** Covers output cases that the engine contract test cannot trigger reliably. */
 class ProcessOutputTest {
   @Test
   void a_process_is_followed_across_files_and_its_lines_keep_their_times(@TempDir Path tasks)

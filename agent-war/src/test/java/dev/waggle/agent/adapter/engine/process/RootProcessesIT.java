@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What only root can show of the process runtime. {@link ProcessEngineTest} has the rest. */
+/** Tests of the process runtime that need root. {@link ProcessEngineTest} has the rest. */
 class RootProcessesIT {
-  /** Writes on when the disk is full, and fails if nobody reads it. */
+  /** Keeps writing when the disk is full, and fails if its output pipe is closed. */
   private static final String LOUD_THEN_SEVEN =
       "head -c 1000000 /dev/zero && sleep 1 && head -c 1000000 /dev/zero && exit 7";
 
@@ -54,7 +54,7 @@ class RootProcessesIT {
     assertThat(new ProcessLaunch(roots, "host", missing).command()).endsWith("exit 0");
   }
 
-  /** The node's is raised here, because root may lack the capability to lower it. */
+  /** Raises the node's OOM score, because root may lack the capability to lower it. */
   @Test
   void a_task_does_not_inherit_the_nodes_oom_score() {
     Engine engine =

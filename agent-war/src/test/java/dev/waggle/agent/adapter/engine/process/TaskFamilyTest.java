@@ -21,7 +21,7 @@ class TaskFamilyTest {
 
   private final Machine machine = new Machine();
 
-  /** Processes in memory, with a note of which were checked. */
+  /** An in-memory /proc that records which pids were read. */
   private static final class Machine implements Proc {
     private record Process(long parent, long session, String environment) {}
 
@@ -90,7 +90,7 @@ class TaskFamilyTest {
         .containsExactlyInAnyOrder(TASK, 32L, 33L, 40L, 50L, 51L);
   }
 
-  /** As after {@code docker exec}: the parent is outside, where this machine does not see. */
+  /** Under {@code docker exec}, the parent process is outside the PID namespace. */
   @Test
   void orphans_are_found_where_the_agent_does_not_descend_from_the_first_process() {
     machine.run(SHELL, 0, SHELL, "");
@@ -98,7 +98,7 @@ class TaskFamilyTest {
         .containsExactlyInAnyOrder(TASK, 32L, 33L, 40L, 50L, 51L);
   }
 
-  /** Then its number may be another's, and so may the session. */
+  /** The pid and session id of an exited process may have been reused. */
   @Test
   void once_the_first_process_has_ended_the_mark_alone_counts() {
     TaskFamily family = family();

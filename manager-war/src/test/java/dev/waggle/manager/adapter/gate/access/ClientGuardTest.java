@@ -110,7 +110,7 @@ class ClientGuardTest {
     engineEchoesAtTheEnd();
     String much = "x".repeat(1 << 20);
     try (Socket tcp = new Socket(clusterPort.getAddress(), clusterPort.getPort());
-        // As Go does it: the connection below stays open.
+        // Like a Go client, half-close TLS and keep the TCP connection open.
         Socket tls = anna.getSocketFactory().createSocket(tcp, "", clusterPort.getPort(), false)) {
       InputStream in = tls.getInputStream();
       tls.getOutputStream()
@@ -133,7 +133,7 @@ class ClientGuardTest {
           return false;
         });
     try (Wire stream = attached()) {
-      // Longer than a client on the socket is waited for.
+      // Keep sending for longer than the gate waits for a client on the local socket.
       for (int i = 0; i < 13; i++) {
         stream.send("input");
         Thread.sleep(500);

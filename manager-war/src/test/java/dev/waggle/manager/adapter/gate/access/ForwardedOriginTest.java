@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the leader lets a manager send, whose own table or state may be older. */
+/** The leader must recheck forwarded requests: the sender's routes or state may be outdated. */
 @Timeout(60)
 class ForwardedOriginTest {
   private static final String CLIENT = "client anna " + "0".repeat(64);

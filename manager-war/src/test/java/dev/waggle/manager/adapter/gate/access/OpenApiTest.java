@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The description of the API against the resources and the gate. */
+/** Checks the OpenAPI document against the REST resources and the gate's routes. */
 class OpenApiTest {
   /** Served by the gate, the agents' servlet or the server itself. */
   private static final List<String> WITHOUT_RESOURCE =
@@ -56,7 +56,7 @@ class OpenApiTest {
 
   private final ObjectMapper json = new ObjectMapper();
 
-  /** Both by requests like {@code GET /nodes/x}. */
+  /** Both maps are keyed by requests such as {@code GET /nodes/x}. */
   private final Map<String, JsonNode> described = new TreeMap<>();
 
   private final Map<String, Method> served = new TreeMap<>();
@@ -147,7 +147,7 @@ class OpenApiTest {
         });
   }
 
-  /** Without the headers that only a gate writes. */
+  /** Returns the parameter's name, unless it is a header that only the gate sets. */
   private static Stream<String> name(Parameter parameter) {
     return Stream.of(
             Stream.ofNullable(parameter.getAnnotation(QueryParam.class)).map(QueryParam::value),

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Each resource has a row in {@link Routes}. Without one the last row fits, and the host's engine
- * gets the requests.
+ * Each resource has a row in {@link Routes}. Without one the catch-all row matches, and the host's
+ * engine gets the requests.
  */
 class ResourceRoutesTest {
 
@@ -33,7 +33,7 @@ class ResourceRoutesTest {
         .containsExactlyInAnyOrder("GET /volumes", "GET /volumes/x/size");
   }
 
-  /** Volumes are the engine's. */
+  /** A resource without a route. Requests for volumes go to the engine. */
   @Path("/volumes")
   public static final class WithoutRow {
     @GET
@@ -59,7 +59,7 @@ class ResourceRoutesTest {
     String[] words = request.split(" ");
     return Routes.of(new Caller.Local(0, 1), words[0], words[1], Routes.Preference.NOTHING)
             instanceof Route.AtEngine
-        // An operator's requests for networks are the engine's; the gate asks as a manager.
+        // Local network requests are routed to the engine, but the gate calls these as a manager.
         && Routes.of(
                 new Caller.Node("m", Caller.Role.MANAGER, "c"),
                 words[0],
@@ -68,7 +68,7 @@ class ResourceRoutesTest {
             instanceof Route.Refused;
   }
 
-  /** What the resource answers, as {@code GET /nodes/x}. */
+  /** Returns the requests that the resource serves, such as {@code GET /nodes/x}. */
   private static Stream<String> requests(Class<?> resource) {
     return Arrays.stream(resource.getMethods())
         .flatMap(

@@ -130,7 +130,7 @@ class RoutesTest {
 
   @ParameterizedTest
   @CsvSource({
-    // method, target, local, manager, worker, stranger
+    // method, target, local, manager, worker, unauthenticated
     "GET,    /_ping,                    H, H, -, -",
     "HEAD,   /v1.41/_ping,              H, H, -, -",
     "GET,    /version,                  H, H, -, -",

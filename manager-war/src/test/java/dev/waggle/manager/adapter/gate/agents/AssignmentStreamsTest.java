@@ -78,7 +78,7 @@ class AssignmentStreamsTest {
     return Wire.tls(address, ca.worker(NODE.value())).request("GET", target);
   }
 
-  /** Reads so many events, of a body whose head and chunks are taken apart here. */
+  /** Reads {@code count} events from a chunked HTTP response. */
   private static List<ManagerMessage> events(Wire wire, int count) throws IOException {
     assertThat(line(wire)).startsWith("HTTP/1.1 200");
     while (!line(wire).isEmpty()) {

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A manager's gate between a client and the played agent of a task's node. */
+/** A manager's gate between a client and the fake agent of a task's node. */
 @Timeout(120)
 class ContainerStreamTest {
   private static final String WEB = "/containers/web.1." + id("t");

@@ -109,7 +109,7 @@ class DataRoundTest {
         .containsValue("does not answer");
   }
 
-  /** Each is redialing at first. Then it sends the answer in two parts, and closes. */
+  /** Fake agents. The first call to each fails. The next gets the answer in two parts. */
   private final class Agents implements Calls {
     private final Executor loop;
     private final byte[] answer;

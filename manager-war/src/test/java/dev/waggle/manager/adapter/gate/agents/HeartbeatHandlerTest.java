@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Signs of life come to the gate and go no further. */
+/** Checks that the gate handles heartbeats without passing them to the application server. */
 @Timeout(60)
 class HeartbeatHandlerTest {
   private static final NodeId NODE = new NodeId("n1" + "0".repeat(23));
@@ -83,7 +83,7 @@ class HeartbeatHandlerTest {
     return as(ca.worker(NODE.value()));
   }
 
-  /** Sends one and gives what answers it, once the gate has handed it on. */
+  /** Sends a heartbeat, waits until the gate dispatches it, and returns the response callback. */
   private Consumer<Heard> unanswered(Wire wire) throws Exception {
     node.heartbeats = (from, session, beat, answer) -> answers.add(answer);
     wire.request("POST", PATH, "Content-Length: " + BODY.length()).send(BODY);

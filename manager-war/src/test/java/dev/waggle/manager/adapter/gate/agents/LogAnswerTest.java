@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A follower's gate between a client, the leader and a played agent. */
+/** A follower's gate between a client, the leader and a fake agent. */
 @Timeout(120)
 class LogAnswerTest {
   private static final String LOGS = "/services/web/logs";

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
-/** Who gets how many of the calls of a manager with the smallest heap. */
+/** Tests each caller's quota of calls to agents, on a manager with the smallest heap. */
 class NodeCallsTest {
   private static final Caller SOCKET = new Caller.Local(0, 1);
   private static final IntFunction<NodeId> EACH_NODE = i -> nodeId("w" + i);
@@ -32,7 +32,7 @@ class NodeCallsTest {
         "anna", role, new ConsoleSessionId("%025d".formatted(session)), "host1", false);
   }
 
-  /** An agent's connection that leads nowhere. */
+  /** Returns a dummy agent connection. */
   private static ClientConnection standby() {
     EmbeddedChannel channel = new EmbeddedChannel();
     return (ClientConnection)
@@ -42,7 +42,7 @@ class NodeCallsTest {
             (proxy, method, args) -> method.getName().equals("channel") ? channel : null);
   }
 
-  /** Calls until it is refused, and says how many calls it got. */
+  /** Opens calls until one is refused, and returns how many succeeded. */
   private int callsOf(Caller caller, IntFunction<NodeId> nodes) {
     for (int count = 0; ; count++) {
       calls.keep(nodes.apply(count), standby());

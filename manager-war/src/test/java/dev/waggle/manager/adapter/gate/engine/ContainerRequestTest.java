@@ -30,7 +30,7 @@ class ContainerRequestTest {
     return of(json, "{}");
   }
 
-  /** The donor is called ci. */
+  /** {@code donor} is the inspect output of "ci", the container named in VolumesFrom. */
   private Optional<ContainerRequest> of(String json, String donor) {
     Object shown = JsonTree.parse(donor.getBytes(StandardCharsets.UTF_8));
     return ContainerRequest.of(
@@ -175,7 +175,7 @@ class ContainerRequestTest {
     assertThat(of("")).isEmpty();
   }
 
-  /** As a tool recreates a container: with the labels and volumes of its image. */
+  /** Tools that recreate a container copy its image's labels and volumes into the request. */
   @Test
   void an_image_cannot_ask_for_the_socket_by_a_label_and_a_volume() {
     String config = "\"Labels\":{\"dev.waggle.socket\":\"/run/waggle/s\"}";

@@ -42,7 +42,7 @@ class ViewStreamsTest {
   private final List<String> computed = new CopyOnWriteArrayList<>();
   private final AtomicReference<ViewSource.Moment> now = new AtomicReference<>(moment(1, "web"));
 
-  /** Real views, which note what they are asked. */
+  /** Returns real views that record their queries. */
   private ViewSource.Moment moment(long index, String... services) {
     List<StoredObject> objects =
         Stream.of(services).flatMap(name -> Clusters.service(name).objects()).toList();

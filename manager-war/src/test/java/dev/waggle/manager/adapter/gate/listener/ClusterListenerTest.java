@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who gets where on the cluster port. */
+/** Tests authentication and authorization on the cluster port. */
 @Timeout(60)
 class ClusterListenerTest {
   private final TestCa ca = new TestCa();
@@ -275,7 +275,7 @@ class ClusterListenerTest {
     }
   }
 
-  /** It may not know yet that it is none, and the answer would be another node's certificate. */
+  /** A demoted manager may still forward renewals, which must not return its own certificate. */
   @Test
   void what_a_former_manager_hands_on_is_not_taken_for_its_own_but_to_be_asked_elsewhere()
       throws IOException {
@@ -382,7 +382,7 @@ class ClusterListenerTest {
     TestCa other = new TestCa();
     assertThatThrownBy(
             () -> {
-              // Trusts us, but was signed by somebody else.
+              // The client trusts our CA, but another CA signed its certificate.
               try (Wire wire = Wire.tls(address, mixed(other))) {
                 wire.get("/services");
               }

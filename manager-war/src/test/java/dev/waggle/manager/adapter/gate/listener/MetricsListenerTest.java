@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What the metrics port gives away. */
+/** Tests what the metrics port exposes. */
 @Timeout(60)
 class MetricsListenerTest {
   private TestNode node;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The life of the local socket's file. */
+/** Tests the lifecycle of the local socket file. */
 @Timeout(60)
 class SocketListenerTest {
   private TestNode node;

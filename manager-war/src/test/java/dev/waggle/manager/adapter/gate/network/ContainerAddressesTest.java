@@ -20,7 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A worker whose agent knows the idle network ov, and sets it up for the first ticket. */
+/** Uses a worker whose agent sets up the unused network "ov" at the first attachment. */
 class ContainerAddressesTest {
   private static final NetworkId OV = new NetworkId("v".repeat(25));
   private static final NetworkTable TABLE =

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** The host's volumes on a manager whose leader is mute. */
+/** Tests requests for local volumes on a manager whose leader does not respond. */
 class HostVolumesTest {
   private final PlayedUpstreams sources = new PlayedUpstreams();
   private final CompletableFuture<DockerAnswer> leader = new CompletableFuture<>();

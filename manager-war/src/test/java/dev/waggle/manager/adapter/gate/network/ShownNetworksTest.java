@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What clients see of stand-ins, through a real gate before a scripted engine. */
+/** Tests how stand-in networks appear to clients, with a real gate and a fake engine. */
 @Timeout(120)
 class ShownNetworksTest {
   private static final String CHUNKED = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
@@ -62,7 +62,7 @@ class ShownNetworksTest {
     node.close();
   }
 
-  /** Without an answer the test writes the body. */
+  /** Fakes the engine. If no response is set, the test streams the body itself. */
   private boolean serve(String head, Wire wire) throws IOException {
     Optional<String> body =
         head.contains("/networks") ? Optional.of(EngineJson.api().toJson(networks)) : answer;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TaskFilterTest {
   private static final String LIST = "/v1.44/containers/json?";
 
-  /** The last one runs an image that was committed from a task. */
+  /** The last container runs an image that was committed from a task. */
   private static final String CONTAINERS =
       """
       [{'Id':'plain','Names':['/plain'],'Labels':null},

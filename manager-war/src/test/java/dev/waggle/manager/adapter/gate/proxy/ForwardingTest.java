@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A manager that does not lead hands requests on to the one that does. */
+/** Tests how a follower forwards requests to the leader. */
 @Timeout(60)
 class ForwardingTest {
   private final TestCa ca = new TestCa();
@@ -323,7 +323,7 @@ class ForwardingTest {
   void a_body_that_was_under_way_goes_whole_to_the_next_leader() throws Exception {
     try (Silent silent = new Silent(ca)) {
       follower.leaders.other(silent.leader());
-      int size = 7 << 20; // More than what the connection to the silent one takes.
+      int size = 7 << 20; // Exceeds the socket buffers towards the silent leader.
       try (Wire wire = follower.connect()) {
         wire.request("POST", "/configs/create", "Content-Length: " + size);
         wire.out.write(new byte[size]);
@@ -560,7 +560,7 @@ class ForwardingTest {
 
     @Override
     void afterHead(SSLSocket socket) {
-      // Says nothing, keeps the connection.
+      // Keeps the connection open without responding.
     }
   }
 }

@@ -445,7 +445,7 @@ class GateHttpTest {
           wire.send("\r\n");
         }
       } catch (IOException stopped) {
-        // Nobody takes the rest.
+        // The rest of the body is no longer read.
       }
       Answer answer = wire.answer();
       assertThat(answer.status()).isEqualTo(400);

@@ -53,7 +53,7 @@ class StartHoldTest {
     return node;
   }
 
-  /** Takes as long as a request would that is not held, and shows that nobody got it. */
+  /** Waits briefly, then asserts that the request reached neither the server nor the engine. */
   private static void nothingHappens(TestNode node) throws Exception {
     Thread.sleep(200);
     assertThat(node.server.seen).isEmpty();

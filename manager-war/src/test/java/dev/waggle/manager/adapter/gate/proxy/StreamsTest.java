@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Answers that stay open: events, logs, sessions. */
+/** Tests streaming responses: events, logs and sessions. */
 @Timeout(60)
 class StreamsTest {
   private TestNode node;
@@ -132,7 +132,7 @@ class StreamsTest {
       slow.request("GET", "/images/x/get");
       Eventually.holds(() -> written.get() > 0);
       awaitStandstill(written);
-      // Of 256 MB only what fits into socket buffers and one read is on its way.
+      // Of the 256 MB, only the socket buffers and one read may be in flight.
       assertThat(written.get()).isLessThan(16 << 20);
       try (Wire other = node.connect()) {
         assertThat(other.get("/services").status()).isEqualTo(200);

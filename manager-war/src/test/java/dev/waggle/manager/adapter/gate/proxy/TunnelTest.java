@@ -17,7 +17,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Connections to the engine that stop being HTTP, as those of run, exec and attach. */
+/** Tests hijacked connections to the engine, as used by run, exec and attach. */
 @Timeout(60)
 class TunnelTest {
   private static final int MUCH = 50 << 20;
@@ -182,7 +182,7 @@ class TunnelTest {
                     wire.send("y\n".repeat(1000));
                   }
                 } catch (IOException refused) {
-                  // As it must be when nobody reads any more.
+                  // Expected once the peer has stopped reading.
                 }
               });
       endless.start();

@@ -18,10 +18,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A read on a pooled connection waits no longer for a silent leader than one on a new one. */
+/** An unresponsive leader must not delay a read longer on a pooled connection than on a new one. */
 @Timeout(60)
 class LeaderProbeTest {
-  /** Over before a probe begins. */
+  /** Expires before a probe starts. */
   private static final Duration LEADER_WAIT = Duration.ofMillis(400);
 
   private TestNode follower;

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jgroups.raft.util.RequestTable;
 import org.junit.jupiter.api.Test;
 
-/** Defects in what the application is told, and in how its state machine is run. */
+/** Reproduces jgroups-raft defects in client responses and in running the state machine. */
 class ClientDefectsTest extends Scene {
 
   @Test

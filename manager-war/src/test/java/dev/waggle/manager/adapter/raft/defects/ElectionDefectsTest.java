@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Defects in how the coordinator of a view collects votes and names the leader. */
+/** Reproduces jgroups-raft defects in how a view's coordinator runs an election. */
 class ElectionDefectsTest extends Scene {
 
   @Test
@@ -34,7 +34,7 @@ class ElectionDefectsTest extends Scene {
     net.partition("CDBE");
     net.hold("E", "C");
 
-    c.collectVotes( // of C, D and B, and only B has "lost"
+    c.collectVotes( // from C, D and B; only B has "lost"
         () -> {
           b.crash();
           net.install("CDE", "CDE");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Defects in who the voters are, and how many of them are a quorum. */
+/** Reproduces jgroups-raft defects in membership changes and quorum size. */
 class MembershipDefectsTest extends Scene {
 
   @Test
@@ -59,7 +59,7 @@ class MembershipDefectsTest extends Scene {
     begin("ABC");
     net.partition("AB", "C");
 
-    acknowledged(a.removeServer("A")); // by one of B and C
+    acknowledged(a.removeServer("A")); // acknowledged by only one of B and C
 
     assertThat(c.raft().lastAppended()).isEqualTo(1);
   }

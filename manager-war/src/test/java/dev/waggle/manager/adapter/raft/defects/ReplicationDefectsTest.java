@@ -8,7 +8,7 @@ import org.jgroups.raft.util.CommitTable;
 import org.jgroups.raft.util.RequestTable;
 import org.junit.jupiter.api.Test;
 
-/** Defects in how entries are appended, counted and resent. */
+/** Reproduces jgroups-raft defects in how entries are appended, counted and resent. */
 class ReplicationDefectsTest extends Scene {
 
   @Test
@@ -27,7 +27,7 @@ class ReplicationDefectsTest extends Scene {
     assertThat(historyAfterAnswerToResend()).containsExactly("first", "shared", "stale", "last");
   }
 
-  /** A answers a resend with the index of "stale". B takes that for a copy of its "lost". */
+  /** Member A acks a resend with the index of "stale". B counts that as an ack of "lost". */
   private List<String> historyAfterAnswerToResend() {
     net.hold("A", "BC");
     a.write("stale");
@@ -152,7 +152,7 @@ class ReplicationDefectsTest extends Scene {
     begin("ABC");
     net.partition("AB", "C");
     net.install("C", "CB");
-    c.collectVotes(); // in vain, but its term is 2
+    c.collectVotes(); // fails, but raises C's term to 2
     net.partition("AB", "C");
     settle();
 

@@ -8,7 +8,7 @@ import org.jgroups.protocols.raft.LogEntries;
 import org.jgroups.raft.util.CommitTable;
 import org.junit.jupiter.api.Test;
 
-/** Defects in how snapshots are taken, sent and installed. */
+/** Reproduces jgroups-raft defects in how snapshots are taken, sent and installed. */
 class SnapshotDefectsTest extends Scene {
 
   @Test
@@ -17,9 +17,9 @@ class SnapshotDefectsTest extends Scene {
     compactWithoutC();
     a.idle(); // A learns where C's log ends
     net.hold("A", "BC");
-    a.idle(); // a snapshot
+    a.idle(); // sends a snapshot
     CompletableFuture<byte[]> lost = a.write("lost");
-    a.idle(); // no answer yet, so the snapshot again
+    a.idle(); // no answer yet, so it resends the snapshot
 
     net.release("A", "C");
 
@@ -45,7 +45,7 @@ class SnapshotDefectsTest extends Scene {
   void the_thread_that_replicates_writes_the_snapshot() throws Exception {
     begin("A");
 
-    a.snapshot(); // this thread takes the turns of the library's
+    a.snapshot(); // the test thread acts as the library's event thread
 
     assertThat(a.machine().snapshotWriters).containsExactly(Thread.currentThread());
   }
@@ -119,7 +119,7 @@ class SnapshotDefectsTest extends Scene {
     net.partition("ABC");
   }
 
-  /** The library's log in a process that gets no further than to store the snapshot. */
+  /** The library's log, with a simulated crash right after the snapshot is stored. */
   private static final class CrashesBeforeTruncation extends FileBasedLog {
     @Override
     public void truncate(long index) {

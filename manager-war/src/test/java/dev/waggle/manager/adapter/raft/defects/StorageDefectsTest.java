@@ -6,7 +6,7 @@ import org.jgroups.protocols.raft.Log;
 import org.jgroups.protocols.raft.LogEntry;
 import org.junit.jupiter.api.Test;
 
-/** Defects in what a member keeps over a restart. */
+/** Reproduces jgroups-raft defects in the state that survives a restart. */
 class StorageDefectsTest extends Scene {
 
   @Test

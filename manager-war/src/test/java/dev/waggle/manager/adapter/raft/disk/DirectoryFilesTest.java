@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is written is on the disk before the call returns: only then may it be acknowledged. */
+/** Writes must reach the disk before the call returns, since they are then acknowledged. */
 class DirectoryFilesTest {
   @TempDir private Path dir;
   private DirectoryFiles files;
@@ -38,7 +38,7 @@ class DirectoryFilesTest {
         .containsExactly("write entries", "force entries");
   }
 
-  /** A power cut could keep the second sector alone, and so few zeros look like damage. */
+  /** If a power cut kept only the second sector, the few zeros before it would look like damage. */
   @Test
   void the_first_bytes_of_a_write_into_the_reserve_reach_the_disk_before_the_next_sector()
       throws IOException {

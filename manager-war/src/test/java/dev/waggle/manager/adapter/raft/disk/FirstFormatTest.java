@@ -18,9 +18,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/**
- * A log that version 1c6774b wrote: six entries of term 1, of which the last tells that 5 commit.
- */
+/** Reads a log of version 1c6774b: six entries of term 1, the last with commit index 5. */
 class FirstFormatTest {
   private static final int LAST_RECORD = 129;
 
@@ -45,7 +43,7 @@ class FirstFormatTest {
     return ChecksummedLog.open(disk, cipher, false);
   }
 
-  /** Marked as format 1 did with whatever it could not read. */
+  /** Marks a record as lost, as format 1 did for every unreadable record. */
   private void marks(long index) {
     byte[] vote = Arrays.copyOfRange(disk.get("meta"), 20, disk.get("meta").length - Long.BYTES);
     byte[] body = ByteBuffer.allocate(vote.length + Long.BYTES).put(vote).putLong(index).array();
@@ -97,7 +95,7 @@ class FirstFormatTest {
     }
   }
 
-  /** In format 1, too, a record that the end or zeros cut short was never complete. */
+  /** In format 1, too, a record cut short by end of file or by zeros is a torn write. */
   @Test
   void a_half_written_end_is_dropped() {
     byte[] whole = disk.get("entries");
@@ -118,7 +116,7 @@ class FirstFormatTest {
     }
   }
 
-  /** Also in the length, which then points behind the end. */
+  /** This includes the length field, which may then point past the end of the file. */
   @Test
   void a_changed_byte_in_the_last_record_is_a_loss_of_an_unknown_term() {
     int length = disk.get("entries").length;
@@ -133,7 +131,7 @@ class FirstFormatTest {
     assertThatThrownBy(this::open).isInstanceOf(DamagedLogException.class);
   }
 
-  /** What holds up managers of that version for ever ends with the first start of this one. */
+  /** The marker blocks managers of that version forever. The first upgraded start clears it. */
   @Test
   void its_mark_of_a_half_written_record_is_taken_away() {
     byte[] whole = disk.get("entries");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults of the store: what the log must keep, refuse or cut. */
+/** Tests what the log must keep, reject or truncate after storage faults. */
 class LogContractTest {
   private static final String SECRET = "a secret that nobody may find";
   private final SimulatedDisk disk = new SimulatedDisk();
@@ -63,7 +63,7 @@ class LogContractTest {
     return new String(log.entry(index).payload(), StandardCharsets.UTF_8);
   }
 
-  /** Entries 1 to 10 of term 3, committed up to 8, which is on disk within entry 10. */
+  /** Appends entries 1 to 10 in term 3. Entry 10 stores commit index 8. */
   private void tenEntries() {
     append(3, "1", "2", "3", "4", "5", "6", "7", "8", "9");
     log.commitIndex(8);
@@ -153,8 +153,8 @@ class LogContractTest {
   }
 
   /**
-   * The whole promise about damage: whichever byte of whichever file it hits, the log opens with
-   * what it held, or without an uncommitted last entry and marked so, or not at all.
+   * After damage to any byte of any file, the log must open unchanged, open without its uncommitted
+   * last entry and report the loss, or refuse to open.
    */
   @Test
   void a_flipped_bit_anywhere_changes_nothing_unnoticed() {
@@ -232,7 +232,7 @@ class LogContractTest {
   void a_damaged_last_record_beyond_the_commit_index_is_dropped_and_marked() {
     tenEntries();
     disk.flip("entries", -2);
-    disk.powerBack(); // the noted commit index is lost, the records' own remains
+    disk.powerBack(); // only the commit index inside the records remains
     ChecksummedLog again = reopened();
     assertThat(again.lastAppended()).isEqualTo(9);
     LostRecord lost = again.lost().orElseThrow();
@@ -254,7 +254,7 @@ class LogContractTest {
     refuses("entry 9 and the next are lost");
   }
 
-  /** Three entries in one write, of which a power cut left this much, in each of its ways. */
+  /** Tears a write of three entries at every offset, in each way that a power cut can. */
   @Test
   void of_a_write_that_was_not_forced_what_is_whole_stays_and_the_rest_is_no_loss() {
     tenEntries();
@@ -277,7 +277,7 @@ class LogContractTest {
       }
     }
     assertThat(ends)
-        .containsExactly(10L, 11L, 12L, 13L); // without the mark of its end a record is whole
+        .containsExactly(10L, 11L, 12L, 13L); // a record needs no end marker to be complete
   }
 
   private void tearsThree(SimulatedDisk torn, UnaryOperator<byte[]> tear) {

@@ -32,7 +32,7 @@ class RunningRaftTest {
     assertThat(RunningRaft.untilTick(1_000, 9_000)).isEqualTo(1);
   }
 
-  /** The library's thread would go on with the next event. */
+  /** By default, the library's thread would continue with the next event. */
   @Test
   void g8_an_event_that_throws_ends_the_thread() {
     failWith(new IllegalStateException("broken"));
@@ -41,7 +41,7 @@ class RunningRaftTest {
     assertThat(fateOfNext).isCompletedWithValue("dropped");
   }
 
-  /** As when the heap is still full. */
+  /** Logging can fail when the heap is still full. */
   @Test
   void g8_so_does_one_whose_failure_cannot_be_logged() {
     failWith(new Unspeakable());

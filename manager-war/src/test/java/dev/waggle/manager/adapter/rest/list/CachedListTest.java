@@ -34,7 +34,7 @@ class CachedListTest {
         });
   }
 
-  /** Checks the bytes, and tells how many elements were not in the cache. */
+  /** Checks the encoded list and returns the number of cache misses. */
   private int misses(List<Service> stored, String name) throws IOException {
     CachedList<Service, String> list = list(stored, name);
     byte[] expected = EngineJson.api().toJsonBytes(list);
@@ -58,7 +58,7 @@ class CachedListTest {
     assertThat(misses(services, "x")).isZero();
   }
 
-  /** A restored swarm counts its versions again. */
+  /** A restored swarm reuses version numbers. */
   @Test
   void another_object_with_the_same_id_and_version_is_encoded_anew() throws IOException {
     Service first = services.get(0);

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a cached list must not hand from one request to the next. */
+/** Checks that a cached list does not leak request-specific content into later responses. */
 class ServiceFormsTest {
   private static final String ON_A_NETWORK =
       "{\"Name\":\"web\",\"TaskTemplate\":{\"Networks\":[{\"Target\":\"net\"}]}}";

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * Writes the OpenAPI document from which {@code .ci/lint-ui} generates the console's types. Beyond
- * the served one it says which fields every answer has, and which view has which answer.
+ * Writes the OpenAPI document from which {@code .ci/lint-ui} generates the console's types. It adds
+ * required fields and each view's response type to the served document.
  */
 class ConsoleTypesTest {
   private final ObjectMapper json = new ObjectMapper();

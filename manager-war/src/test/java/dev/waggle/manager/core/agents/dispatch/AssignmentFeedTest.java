@@ -90,7 +90,7 @@ class AssignmentFeedTest {
     assertThat(set.fence().index()).isEqualTo(world.state.appliedIndex());
   }
 
-  /** An agent that has refused the older life is told nothing else otherwise. */
+  /** Otherwise an agent that rejected the older epoch would never get its assignments. */
   @Test
   void a_new_life_of_the_swarm_begins_with_a_complete_set() {
     world.put(mine);

@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Here, because the rules go by what nodes say when they open a session. */
+/** In this package because the autolock rules depend on what nodes report in their Hello. */
 class AutolockTest {
   private final World world = new World().withManagers("m2").withWorkers("w1");
 

@@ -193,7 +193,7 @@ class DispatcherTest {
     assertThatThrownBy(() -> world.open(old)).hasMessageContaining("version 1, not 9");
   }
 
-  /** With many secrets and a slow line it takes longer than three beats to arrive. */
+  /** With many secrets on a slow link, the first message takes more than three heartbeats. */
   @Test
   void an_agent_that_still_reads_its_first_message_is_waited_for() {
     SessionId session = world.open(node("w1"));
@@ -446,7 +446,7 @@ class DispatcherTest {
     assertThat(world.report(node("w1"), session, task, TaskState.RUNNING).orThrow()).isZero();
   }
 
-  /** It counts as rejected from when it was evicted; its successor waits for its real end. */
+  /** An evicted task is Rejected immediately, but its replacement waits for the actual exit. */
   @Test
   void the_end_of_an_evicted_task_is_taken_once_and_leaves_it_rejected() {
     SessionId session = world.open(node("w1"));
@@ -466,7 +466,7 @@ class DispatcherTest {
     assertThat(world.report(node("w1"), session, task, TaskState.SHUTDOWN).orThrow()).isZero();
   }
 
-  /** As each new session begins with one. */
+  /** Each new session repeats the full status report. */
   @Test
   void what_the_leader_wrote_beside_a_status_outlives_the_same_report() {
     SessionId session = world.open(node("w1"));
@@ -588,7 +588,7 @@ class DispatcherTest {
     assertThat(started.heartbeatPeriod()).hasSeconds(1);
   }
 
-  /** Its own managers may live; and if they do not, it is not lost while it waits for them. */
+  /** The managers of the node's epoch may be alive. It must not go Down while it waits for them. */
   @Test
   void a_node_that_follows_an_earlier_life_gets_no_session_and_is_not_down() {
     world.open(node("w1"));

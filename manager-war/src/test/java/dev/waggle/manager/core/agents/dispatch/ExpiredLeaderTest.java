@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.waggle.model.object.node.NodeState;
 import org.junit.jupiter.api.Test;
 
-/** An external CA has been away for so long that agents refuse the leader's certificate. */
+/** An external CA has been unavailable for so long that agents refuse the leader's certificate. */
 class ExpiredLeaderTest {
   private final World world = new World().withWorkers("w1");
 

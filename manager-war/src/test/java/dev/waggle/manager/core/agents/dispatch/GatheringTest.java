@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a node hears of a round that takes an entry for each task. */
+/** Tests how network table updates are batched when each task takes its own log entry. */
 class GatheringTest {
   private static final int TASKS = 12;
 
-  /** How many tasks each message of the table has brought. */
+  /** Returns the number of tasks in each network table message. */
   private static List<Integer> steps(int nodes, long entryMillis) {
     NetworkedSwarm swarm =
         new NetworkedSwarm(NewCluster.Addresses.DEFAULT, ControlLimits.DEFAULT.entryTargetBytes())

@@ -25,7 +25,7 @@ class HeardByLogTest {
     assertThat(hearing.silences(10_500)).isEqualTo(Map.of(node("m1"), 500L, node("m2"), 500L));
   }
 
-  /** Three beats of its silence count, of however many there were: it is asked at once. */
+  /** Up to three heartbeats missed before the election count, so the node is probed at once. */
   @Test
   void a_new_leader_tells_its_judge_of_the_silence_before() {
     assertThat(asked(true)).isTrue();

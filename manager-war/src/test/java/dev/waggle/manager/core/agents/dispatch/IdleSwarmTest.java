@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A large swarm whose heartbeats wait for the turns that the leader asks for. */
+/** Tests a large idle swarm, whose heartbeats are queued until the leader's next planned turn. */
 class IdleSwarmTest {
   private static final int NODES = 80;
   private static final String ONE = "n7x";

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Late heartbeats in a swarm whose leader may be the one that is late. */
+/** Tests late heartbeats in a large swarm, where a busy leader may be the cause. */
 class LargeSwarmSessionsTest {
   private final World world =
       new World()

@@ -110,7 +110,7 @@ class NodeLivenessTest {
         .hasValue("the node was stopped 300 s ago and has not come back");
   }
 
-  /** It has been back for long, and finds a leader for the first time. */
+  /** The node may have restarted long ago, but had no leader to connect to. */
   @Test
   void a_node_that_was_stopped_before_the_managers_were_away_has_time_to_find_the_new_leader() {
     farewell("w1", world.ready("w1"), Farewell.STOPPING);
@@ -123,7 +123,7 @@ class NodeLivenessTest {
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.DOWN);
   }
 
-  /** It may have begun it and not said so yet. */
+  /** The node may have started the task without reporting it yet. */
   @Test
   void what_a_stopped_node_has_not_reported_as_begun_is_left_to_it() {
     SessionId session = world.ready("w1");
@@ -188,7 +188,7 @@ class NodeLivenessTest {
     assertThat(world.stateOf("w1")).isEqualTo(NodeState.DOWN);
   }
 
-  /** The leader before, mostly; of what it did not hear of a manager's agent it knows nothing. */
+  /** Usually this is the former leader. Missing Raft contact says little about its agent. */
   @Test
   void of_the_silence_of_a_manager_before_its_election_a_leader_counts_three_seconds() {
     world.withManagers("m2");

@@ -91,7 +91,7 @@ class RegistrySecretsTest {
     assertThat(sentAfter(SecretCommands.remove("all"))).isEqualTo("own");
   }
 
-  /** Each request by which a secret can get the prefix. */
+  /** Returns every kind of command by which a secret can claim the registry prefix. */
   private List<Command<?>> claims(String prefix) {
     runner.done(
         SecretCommands.create(

@@ -8,7 +8,7 @@ import dev.waggle.protocol.NodeFaults;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A term can last for months, while machines come and go every hour. */
+/** The leader must forget removed nodes: a term can last months while machines come and go. */
 class RemovedNodesTest {
   private static final NodeId MEMBER = node("w1");
   private static final List<NodeId> REMOVED = List.of(node("w2"), node("w3"));

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the leader keeps of the texts that an agent of any version reports. */
+/** Tests how the leader sanitizes texts reported by agents of any version. */
 class ReportedTextsTest {
   private static final String CONTROL =
       "[\\p{Cc}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069]";

@@ -25,7 +25,7 @@ class WriteBudgetTest {
     return new TaskStatusUpdate(task.id(), TaskStatus.of(WALL_CLOCK, state, text));
   }
 
-  /** One report with more new texts than the budget has room for. */
+  /** Exhausts the write budget with one report of many different status texts. */
   private void exhaust(Task task) {
     List<TaskStatusUpdate> texts =
         IntStream.range(0, WriteBudget.BURST)

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What one node reports takes nothing from another. */
+/** Checks that a node's report cannot take over another node's address or key. */
 class ClaimsTest {
   private static final String ADDRESS = report("n2").address();
   private static final Optional<String> KEY = Optional.of("A".repeat(43) + "=");

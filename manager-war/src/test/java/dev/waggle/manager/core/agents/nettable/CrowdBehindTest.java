@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Nodes of a large swarm that do not follow the table. */
+/** Tests a large swarm in which many nodes lag behind the network table. */
 class CrowdBehindTest {
   private static final List<String> NAMES =
       IntStream.rangeClosed(1, 70).mapToObj(n -> n == 1 ? "n1" : "n" + n + "x").toList();
@@ -54,7 +54,7 @@ class CrowdBehindTest {
     assertThat(sealed()).isEqualTo(8);
   }
 
-  /** So many nodes of db's tasks do not learn of a new service. */
+  /** Makes the given number of db's nodes miss the table update for a new service. */
   private void fallBehind(int nodes) {
     swarm.tasks("db").stream()
         .map(task -> swarm.state().nodes().get(task.nodeId().orElseThrow()).orElseThrow())

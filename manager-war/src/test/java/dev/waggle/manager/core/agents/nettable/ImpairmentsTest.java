@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that are half alive. */
+/** Tests impaired nodes: a failed engine, a broken network or an outdated network table. */
 class ImpairmentsTest {
   private static final NodeFaults CRASHED = new NodeFaults(true, true, List.of());
   private static final NodeFaults MAY_RUN_ON = new NodeFaults(true, false, List.of());
@@ -240,7 +240,7 @@ class ImpairmentsTest {
     scale("db", 0);
     swarm.pass(5);
     assertThat(addresses("web")).hasSize(3);
-    swarm.pass(20); // it is behind for good, and has not confirmed either
+    swarm.pass(20); // n3 still lags, and has not confirmed the table
     assertThat(addresses("web")).hasSize(3);
 
     n3.applies = true;

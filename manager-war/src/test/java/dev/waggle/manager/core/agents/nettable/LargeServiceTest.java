@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the table of a large service on two networks costs. */
+/** Tests the cost of the network table for a large service on two networks. */
 class LargeServiceTest {
   private static final int TASKS = 2_500;
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A swarm that is just large enough for its leader to pace the table. */
+/** Tests a swarm just large enough for the leader to rate-limit network table updates. */
 class PacedTablesTest {
   private static final List<String> NAMES =
       IntStream.rangeClosed(1, Pace.FEW_NODES + 2)

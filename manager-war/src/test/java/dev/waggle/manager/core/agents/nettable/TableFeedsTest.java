@@ -45,7 +45,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What nodes are told, and what becomes of their reports. */
+/** Tests the network tables sent to nodes, and the handling of their reports. */
 class TableFeedsTest {
   private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1", "n2", "n3");
 
@@ -166,7 +166,7 @@ class TableFeedsTest {
   @Test
   void a_failed_task_costs_the_leader_little_more_on_a_large_network() {
     swarm.create(overlay("app", "10.8.0.0/16"));
-    swarm.create(on("beside", 1_000)); // assignments cost by the tasks of a node
+    swarm.create(on("beside", 1_000)); // assignment cost grows with a node's tasks
     long small = costOfAFailure("small", 10);
 
     assertThat(costOfAFailure("large", 1_000)).isLessThan(2 * small);

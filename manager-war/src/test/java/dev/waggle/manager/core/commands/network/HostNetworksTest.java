@@ -34,7 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Services on the networks that every host has by itself. */
+/** Tests services on the predefined networks that every host has. */
 class HostNetworksTest {
   private static final Part NETWORKS = () -> PredefinedNetworks.make(at(1)).map(network -> network);
 

@@ -250,7 +250,7 @@ class NodeCommandsTest {
     assertThat(find(runner.state(), "t2").state()).isEqualTo(TaskState.FAILED);
   }
 
-  /** What the node was told to stop an hour before is waited for only if it may still be at it. */
+  /** A replacement waits for a removed node's task only if that node may still be stopping it. */
   @Test
   void only_a_node_that_was_removed_while_it_lived_delays_later_replacements() {
     assertThat(startAfterRemovalOf(node("n1").down())).isEqualTo(TaskState.RUNNING);

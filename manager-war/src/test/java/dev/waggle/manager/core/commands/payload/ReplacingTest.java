@@ -94,7 +94,7 @@ class ReplacingTest {
     return SecretCommands.replace(reference, Payloads.bytes(text), Optional.empty());
   }
 
-  /** As {@code docker stack deploy} does it. */
+  /** Updates the secret as {@code docker stack deploy} does. */
   private Command<SecretId> deploy(SecretSpec spec) {
     return SecretCommands.update("pw", current().version().index(), spec);
   }

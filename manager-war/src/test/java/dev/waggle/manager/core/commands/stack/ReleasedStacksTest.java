@@ -28,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * Stacks with volumes and binds, in a snapshot that 0.3 wrote. Beside it are the places of that
- * version's warnings. Never replace these files: add those of the next release.
+ * Stacks with volumes and binds, in a snapshot that 0.3 wrote. A second file lists the keys that it
+ * warned about. Never replace these files: add those of the next release.
  */
 class ReleasedStacksTest {
   private static final String VERSION = "1ff6247";
@@ -57,7 +57,7 @@ class ReleasedStacksTest {
     }
   }
 
-  /** The present deciders see it before the plan, as after an upgrade. */
+  /** Loads the snapshot and runs the current deciders before any plan, as after an upgrade. */
   @BeforeAll
   static void load() throws IOException {
     Snapshot stored = EntryCodec.decodeSnapshot(bytes(VERSION + ".snapshot"));
@@ -79,7 +79,7 @@ class ReleasedStacksTest {
             .filter(line -> line.startsWith(project.name()))
             .toList();
 
-    // Without a dialect, as a user deploys again. Only a stack without warnings passed --strict.
+    // A user redeploys without naming a dialect. Only a stack without warnings passed --strict.
     StackPlan plan =
         plan(UPGRADED, project, request(UPGRADED, project).withStrict(warned.isEmpty()));
 
@@ -93,11 +93,11 @@ class ReleasedStacksTest {
         .isEmpty();
   }
 
-  /** What the next released version adds to the resources of this test. */
+  /** Writes the files to add to this test's resources at the next release. */
   @Test
   void the_present_stacks_are_written_down() throws IOException {
     Shop shop = new Shop();
-    // The world that loads them counts its ids from the start again.
+    // Skip the ids that the test that loads this snapshot will generate.
     IntStream.range(0, 10_000).forEach(any -> shop.world.now().freshId());
     for (Project project : PROJECTS) {
       DeployRequest first = request(shop, project).withDialect(Optional.of(project.dialect()));
@@ -129,7 +129,7 @@ class ReleasedStacksTest {
     return command.decide(draft, shop.world.now()).orThrow().plan().orElseThrow();
   }
 
-  /** Without their texts, which may change. */
+  /** Returns the warnings' keys, without their texts, which may change. */
   private static List<String> warnings(StackPlan plan) {
     return plan.notes().stream()
         .filter(note -> note.level() != Note.Level.INFO)

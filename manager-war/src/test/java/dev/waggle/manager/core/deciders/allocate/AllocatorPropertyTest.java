@@ -39,8 +39,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Random histories in pools that run out. {@link NetworkedSwarm} looks for doubles after each
- * entry.
+ * Runs random operations on address pools that get exhausted. {@link NetworkedSwarm} checks for
+ * duplicate allocations after each log entry.
  */
 class AllocatorPropertyTest {
   private static final NewCluster.Addresses TIGHT =
@@ -69,7 +69,7 @@ class AllocatorPropertyTest {
         swarm.beat();
       }
       long index;
-      do { // what is freed waits for the nodes' confirmations
+      do { // freed addresses wait for the nodes' confirmations
         index = swarm.state().appliedIndex();
         swarm.beat();
       } while (index != swarm.state().appliedIndex());
@@ -92,7 +92,7 @@ class AllocatorPropertyTest {
     assertThat(NetworkInvariants.held(swarm.state().objects())).hasSize(idle);
   }
 
-  /** A task that lacks two things may name either. */
+  /** A task that lacks two resources may name either one in its error. */
   private static boolean onlyRewords(ClusterState state, Change change) {
     return change instanceof Change.Put put
         && put.object() instanceof Task task
@@ -157,7 +157,7 @@ class AllocatorPropertyTest {
     }
   }
 
-  /** Keeps most of its leases, asks for more, and may return any slice. */
+  /** Returns claims that keep most of the node's leases, request more, and may return slices. */
   private static Optional<LeaseClaims> claims(ClusterState state, String node, Random random) {
     List<LeaseClaims.Kept> kept =
         state

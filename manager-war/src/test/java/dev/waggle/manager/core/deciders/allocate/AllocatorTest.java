@@ -40,7 +40,7 @@ class AllocatorTest {
     return swarm.tasks("web").stream().filter(task -> task.state() == TaskState.RUNNING).toList();
   }
 
-  /** A gateway, a VIP and four tasks. */
+  /** Fills a /29 with a gateway, a VIP and four tasks. */
   private void fillNetwork() {
     swarm.create(overlay("app", "10.9.0.0/29"));
     swarm.create(on("web", 4, "app"));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 class IngressTest {
   private final NetworkedSwarm swarm = new NetworkedSwarm().with("n1", "n2");
 
-  /** A gateway, two nodes, a VIP and two tasks; the third node finds no address. */
+  /** Fills ingress with a gateway, two nodes, a VIP and two tasks. A third node gets no address. */
   private void fill() {
     swarm.removeNetwork("ingress");
     swarm.create(overlay("ingress", "10.9.0.0/29").withIngress(Optional.of(true)));

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What networks and nodes are given. */
+/** Tests the allocation of subnets and addresses to networks and nodes. */
 class SubnetsTest {
   private NetworkedSwarm swarm = new NetworkedSwarm().with("n1");
 

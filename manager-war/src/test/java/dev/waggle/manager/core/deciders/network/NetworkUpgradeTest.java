@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A swarm of the format before networks, and what its managers may write. */
+/** Tests what managers may write in a swarm whose state format predates networks. */
 class NetworkUpgradeTest {
   private final NetworkedSwarm swarm = new NetworkedSwarm(NewCluster.Addresses.DEFAULT, 250_000);
 

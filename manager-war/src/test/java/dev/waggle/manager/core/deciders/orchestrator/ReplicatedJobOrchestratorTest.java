@@ -205,7 +205,7 @@ class ReplicatedJobOrchestratorTest {
     assertThat(draft.isUnchanged()).isTrue();
   }
 
-  /** A replacement that was rejected while it waited for its time would else still wait for it. */
+  /** Otherwise a replacement that was rejected during its restart delay would keep waiting. */
   @Test
   void nothing_is_expected_any_more_of_what_has_failed_in_an_earlier_run() {
     ClusterState state =

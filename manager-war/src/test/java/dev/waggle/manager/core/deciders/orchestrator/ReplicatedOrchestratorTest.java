@@ -340,7 +340,7 @@ class ReplicatedOrchestratorTest {
     assertThat(successor.bookkeeping().awaitUntilMillis()).hasValue(NOW + 30_000);
   }
 
-  /** Whoever was found Down long ago has had the time, or is dead: its removal delays nothing. */
+  /** Tasks of a node that went Down long ago have stopped by now, so its removal adds no delay. */
   @Test
   void a_slot_that_is_filled_after_the_removal_of_a_node_that_was_down_starts_at_once() {
     Draft draft =

@@ -92,7 +92,7 @@ class ScaleDownOrderTest {
     return parts;
   }
 
-  /** Selection by repeated search, from the words of the reference; no sort. */
+  /** A reference implementation of Docker's scale-down order, by repeated search. */
   private static List<Long> naive(SortedMap<Long, List<Task>> slots) {
     List<Long> walk = new ArrayList<>();
     for (boolean running : new boolean[] {true, false}) {

@@ -49,7 +49,7 @@ class AutoscalerTest {
     load(2, 100);
   }
 
-  /** Work for so many tasks, which the running ones share. */
+  /** Spreads a load that needs {@code tasks} tasks over the running ones, and advances time. */
   private void load(double tasks, long seconds) {
     world.use(
         task -> Use.of((long) (tasks * TARGET / Math.max(1, world.running("api").size())), 1));

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A service that keeps failing, with the real deciders: now, and as the past shows it. */
+/** Tests current and historical views of a crash-looping service, with the real deciders. */
 class CrashLoopTest {
   private final PolicyWorld world = new PolicyWorld();
   private final Map<Long, String> seen = new TreeMap<>();
@@ -79,7 +79,7 @@ class CrashLoopTest {
     }
   }
 
-  /** From an agent whose clock is far off. */
+  /** Reports a status from an agent whose clock is far off. */
   private void report(Task task, TaskState state, String error) {
     world.change(
         draft ->

@@ -10,7 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Work is counted in allocated bytes, which no busy machine changes. */
+/** Measures work in allocated bytes, which do not depend on machine load. */
 class DirtySlotsTest {
   private final PolicyWorld world = new PolicyWorld();
 

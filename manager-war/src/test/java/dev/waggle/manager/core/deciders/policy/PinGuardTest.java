@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Services that Docker's own requests create, on nodes that can tell what data they have. */
+/** Tests volume pins for services created by the Docker API, on nodes that report their data. */
 class PinGuardTest {
   private static final Map<String, String> PIN = Map.of("dev.waggle.volume.data", "here");
   private static final ServiceSpec DB =

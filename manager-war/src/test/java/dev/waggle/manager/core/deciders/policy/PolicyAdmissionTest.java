@@ -21,7 +21,7 @@ class PolicyAdmissionTest {
     return () -> Stream.of(node.withBookkeeping(node.bookkeeping().withObservedRole(Role.MANAGER)));
   }
 
-  /** As an older version has stored it. */
+  /** Returns a service with unvalidated labels, as an older version may have stored it. */
   private static Clusters.Part stored(String... labels) {
     return () ->
         Stream.of(

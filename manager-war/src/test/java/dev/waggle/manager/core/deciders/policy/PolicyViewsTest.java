@@ -29,7 +29,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What views, the history and views of the past say of the states that policies make. */
+/** Tests how policy states appear in views, in the history and in historical views. */
 class PolicyViewsTest {
   private final PolicyWorld world = new PolicyWorld();
   private final List<Seen> seen = new ArrayList<>();
@@ -59,7 +59,7 @@ class PolicyViewsTest {
     return new Views(world.state(), Facts.NONE).explain(name);
   }
 
-  /** Newest first; trouble is marked. */
+  /** Returns the history lines, newest first. Problems start with "!". */
   private List<String> stories() {
     return new Stories(world.state(), Optional.empty(), Optional.empty(), Optional.empty(), 100)
         .folded(world.newestFirst()).rows().stream()

@@ -23,7 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HistoryTrimmerTest {
-  /** One slot with so many failed tasks, and one that runs. */
+  /** Returns a state with one slot that has {@code failures} failed tasks and a running one. */
   private static ClusterState looping(ServiceFixture web, int failures) {
     List<Part> parts = new ArrayList<>(List.of(cluster().historyLimit(-1), node("n1"), web));
     for (int n = 1; n <= failures; n++) {

@@ -114,7 +114,7 @@ class DelayedStartTest {
         .isEqualTo(TaskState.RUNNING);
   }
 
-  /** A node that is removed while it lives stops what it has, and nobody hears how that ends. */
+  /** A live node that is removed stops its tasks, but can no longer report their exits. */
   @Test
   void a_task_of_a_removed_node_is_given_the_time_to_stop() {
     long stopped = START + ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.toMillis();
@@ -126,7 +126,7 @@ class DelayedStartTest {
     assertThat(desired(decide(postponed.state(), stopped))).isEqualTo(TaskState.RUNNING);
   }
 
-  /** A database that still writes while its successor starts is what nobody wants. */
+  /** A database must not still be writing when its replacement starts. */
   @Test
   void a_task_of_a_node_that_has_left_is_given_the_time_to_stop() {
     long stopped = START + ContainerSpec.DEFAULT_STOP_GRACE_PERIOD.toMillis();
@@ -136,7 +136,7 @@ class DelayedStartTest {
     assertThat(desired(decide(postponed.state(), stopped))).isEqualTo(TaskState.RUNNING);
   }
 
-  /** Ten minutes of grace are no reason to wait for what has ended in a second. */
+  /** Once the old task has exited, its replacement must not wait out the stop grace period. */
   @Test
   void a_successor_starts_when_the_evicted_task_has_ended() {
     TaskFixture evicted =

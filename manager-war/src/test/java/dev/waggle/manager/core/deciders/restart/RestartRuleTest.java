@@ -45,7 +45,7 @@ class RestartRuleTest {
         .desired(TaskState.SHUTDOWN);
   }
 
-  /** They are in the logs of released versions, and nothing else says the same there. */
+  /** Logs of released versions record these conditions only as these exact texts. */
   @Test
   void texts_that_tell_what_became_of_a_task_or_a_node_never_change() {
     assertThat(NodeStanding.LEFT).isEqualTo("the node has left the swarm");

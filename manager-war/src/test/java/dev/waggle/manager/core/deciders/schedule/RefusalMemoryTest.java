@@ -35,7 +35,7 @@ class RefusalMemoryTest {
           task("web", 1).on("n1"),
           task("web", 2).on("n2"));
 
-  /** A round in which both nodes are asked for the group; afterwards it still waits. */
+  /** Runs a scheduling round in which both nodes reject the task group. */
   private RefusalMemory.Group round() {
     memory.begin(state, sessions::contains);
     RefusalMemory.Group group = memory.of(SPEC, demand());

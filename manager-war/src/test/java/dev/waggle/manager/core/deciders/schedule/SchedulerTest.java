@@ -47,7 +47,7 @@ class SchedulerTest {
     return decided(scheduler, clusterWith(parts), at(NOW));
   }
 
-  /** The cluster with so many pending tasks of {@code web} in it. */
+  /** Schedules a cluster with {@code count} pending tasks of {@code web}. */
   private Draft decideWithPending(int count, Part... parts) {
     List<Part> all = new ArrayList<>(Arrays.asList(parts));
     for (int i = 0; i < count; i++) {

@@ -30,7 +30,7 @@ class SpreadPropertyTest {
     return LongStream.rangeClosed(1, 100);
   }
 
-  /** Whatever got a task was the emptiest before: it has at most one more than any other. */
+  /** A node or zone that got a task had the fewest, so it has at most one more than any other. */
   @ParameterizedTest
   @MethodSource("seeds")
   void tasks_are_balanced_within_one(long seed) {

@@ -78,7 +78,7 @@ class TaskErrorsTest {
     assertThat(TaskErrors.hidden(error, spec())).isEqualTo(shown);
   }
 
-  /** As released versions have stored them. */
+  /** These error texts were stored by released versions. */
   @ParameterizedTest
   @ValueSource(
       strings = {

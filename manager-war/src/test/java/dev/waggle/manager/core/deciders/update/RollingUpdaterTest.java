@@ -43,7 +43,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** One rule each; the spec of version 5 is the new one, that of version 0 the old one. */
+/** Tests one update rule at a time. Spec version 5 is the new one, version 0 the old one. */
 class RollingUpdaterTest {
   private static final long NOW = 100_000;
   private static final long RUN = 5;
@@ -54,7 +54,7 @@ class RollingUpdaterTest {
     return service("web");
   }
 
-  /** The service after a change of its image that asked for a run. */
+  /** Returns the service after an image change that requested a rolling update. */
   private static ServiceFixture changed(long replicas) {
     return service("web")
         .replicas(replicas)
@@ -237,7 +237,7 @@ class RollingUpdaterTest {
     assertThat(run(draft)).contains(UpdateRun.over(RUN).begunWith(1, NOW));
   }
 
-  // ---- going on
+  // ---- progress
 
   @Test
   void the_next_slot_waits_until_the_new_task_runs() {
@@ -432,7 +432,7 @@ class RollingUpdaterTest {
     assertThat(replacedSlots(draft)).containsExactly(2L);
   }
 
-  // ---- going back
+  // ---- rollback
 
   private static ServiceFixture goingBack(long replicas, long slots) {
     return underWay(replicas, slots).updating(c -> c.withFailureAction("rollback"));
@@ -642,7 +642,7 @@ class RollingUpdaterTest {
     assertThat(status(draft).state()).isEqualTo(UpdateState.COMPLETED);
   }
 
-  // ---- overtaking
+  // ---- overlapping updates
 
   @Test
   void a_task_that_an_overtaken_update_left_unfinished_is_replaced_first() {
@@ -737,7 +737,7 @@ class RollingUpdaterTest {
     assertThat(created(draft, "api")).hasSize(1);
   }
 
-  // ---- what is under way
+  // ---- tracking updates in progress
 
   @Test
   void a_service_is_under_way_from_the_command_to_the_end_of_its_run() {

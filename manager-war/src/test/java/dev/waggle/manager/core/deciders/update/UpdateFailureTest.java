@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What an update says, and keeps, when a task has failed it. */
+/** Tests an update's message and stored state after a task failure. */
 class UpdateFailureTest {
   private static final long NOW = 100_000;
   private static final long RUN = 5;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class OutlivedTest {
   private final LastLeader fresh = LastLeader.now(Clusters.nodeId("n1"), 1);
 
-  /** The restore is half an hour old, and the node's clock shows the time of its note. */
+  /** Assumes a restore half an hour ago, and a node clock that still shows {@code last.at()}. */
   private Outlived outlived(LastLeader last) {
     Followed.Call call = new Followed.Call("m:2377", OptionalLong.of(1_800), Optional.empty());
     return Outlived.of(call, last.corrected(last.at()), !last.isOfThisBoot(), last.at());

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** R11: what a manager makes of the lives of the swarm that others tell. */
+/** R11: tests how a manager reacts to the epochs that other managers report. */
 class EpochRuleTest {
   private static final Epoch MINE = new Epoch(2, "aa");
   private static final Epoch EARLIER = new Epoch(1, "bb");
@@ -35,7 +35,6 @@ class EpochRuleTest {
             Optional.empty()));
   }
 
-  /** As it comes over the wire. */
   @Test
   void what_a_manager_tells_is_read_as_it_was_written() throws MalformedJsonException {
     ManagerLife life = told(MINE, true, LATER).life();
@@ -68,7 +67,7 @@ class EpochRuleTest {
     assertThat(LEADERLESS.foreign(List.of(told(LATER, true)))).isEmpty();
   }
 
-  /** What that leader has acknowledged is in no other life. */
+  /** The writes acknowledged by that leader exist in no other epoch. */
   @Test
   void who_has_a_leader_goes_on_and_remembers_that_the_other_life_is_not_its_own() {
     assertThat(LED.superseded(List.of(told(LATER, true)))).isEmpty();
@@ -80,7 +79,7 @@ class EpochRuleTest {
     assertThat(restarted.superseded(List.of(told(new Epoch(4, "cc"), true)))).isPresent();
   }
 
-  /** The next leader of those that had one decides whether they go on. */
+  /** Managers that just lost their leader continue in their epoch if they elect another. */
   @Test
   void who_had_a_leader_just_now_waits_for_the_next_one() {
     EpochRule between = new EpochRule(MINE, List.of(), EpochRule.Leader.JUST_LOST);
@@ -99,7 +98,7 @@ class EpochRuleTest {
             "newer data that you need, stop the managers of the new swarm");
   }
 
-  /** It was off while the cable was mended, or when the others wrote it down. */
+  /** The manager was off when the partition healed, or when its peers recorded the rival epoch. */
   @Test
   void who_comes_back_believes_the_managers_of_its_own_life() {
     List<Told> led = List.of(told(LATER, true), told(MINE, true));
@@ -144,7 +143,7 @@ class EpochRuleTest {
     assertThat(LEADERLESS.forbidForce(List.of(told(MINE, false)), 6, 1)).isEmpty();
   }
 
-  /** The version before tells its life only, whether it leads or not. */
+  /** An older version reports only its epoch, not whether it has a leader. */
   @Test
   void nobody_forces_while_a_manager_of_an_older_version_may_lead() throws MalformedJsonException {
     ManagerLife older =

@@ -38,7 +38,7 @@ class LateRenewalTest {
   @Test
   void a_node_is_waited_for_until_the_swarm_has_run_for_30_more_days() {
     done(10 * DAY, LateRenewal.note(Set.of(LATE)));
-    // However long all was off in between: cluster time stood still.
+    // Downtime of the whole swarm does not count, since cluster time stops.
     done(39 * DAY, ClusterCommands.renewed(nodeId("n2"), "pem", Optional.empty()));
     assertThat(isOver(LATE)).isFalse();
 
@@ -47,7 +47,7 @@ class LateRenewalTest {
     assertThat(isOver(nodeId("n2"))).isFalse();
   }
 
-  /** The others may be lost by then: it is to renew itself once it is made a swarm of its own. */
+  /** If the other managers are lost, this one must be able to renew after forcing a new cluster. */
   @Test
   void a_member_of_the_log_is_never_too_late() {
     done(1, ClusterCommands.renewed(LATE, "pem", Optional.empty()));

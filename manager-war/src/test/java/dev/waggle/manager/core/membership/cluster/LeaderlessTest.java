@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What {@code AdviceScenarioTest}, which follows the advice for three managers, does not meet. */
+/** Covers the advice cases that {@code AdviceScenarioTest} does not reach with three managers. */
 class LeaderlessTest {
 
   private static final Epoch EPOCH = new Epoch(1, "aa");

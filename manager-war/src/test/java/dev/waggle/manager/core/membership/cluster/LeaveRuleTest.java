@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The texts are those of the recorded reference system. */
+/** The expected messages were recorded from Docker. */
 class LeaveRuleTest {
   private static final String START =
       "You are attempting to leave the swarm on a node that is participating as a manager. ";

@@ -22,7 +22,7 @@ class QuorumMarginTest {
     return id("m" + number) + ".1";
   }
 
-  /** A learner answers, too, and must not count. */
+  /** Includes a reachable learner, which must not count towards the quorum. */
   private static LogMembers log(int voters, int answering) {
     List<String> all = IntStream.rangeClosed(1, voters).mapToObj(QuorumMarginTest::voter).toList();
     Set<String> reachable = new HashSet<>(all.subList(0, answering));

@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code swarm init --force-new-cluster}, as it stands in the log. */
+/** Tests the state changes of {@code swarm init --force-new-cluster}. */
 class RoleCommandsTest {
   private static final String SEAT = id("m1") + ".1";
 
@@ -50,7 +50,7 @@ class RoleCommandsTest {
     return runner.state().nodes().get(nodeId(name)).orElseThrow();
   }
 
-  /** Being demoted when the others died, or a worker already that had not heard of it. */
+  /** The node was being demoted when the others died, or was demoted without knowing it. */
   @Test
   void whoever_forces_is_a_manager_afterwards() {
     for (Role observed : Role.values()) {
@@ -73,7 +73,7 @@ class RoleCommandsTest {
     }
   }
 
-  /** The others may have ended it while this manager was cut off. */
+  /** The other managers may have revoked the session while this one was partitioned. */
   @Test
   void no_console_session_outlasts_a_forced_swarm() {
     ConsoleSession session =

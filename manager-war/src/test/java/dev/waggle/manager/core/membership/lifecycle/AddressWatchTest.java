@@ -88,7 +88,7 @@ class AddressWatchTest {
     assertMovedOnce(node);
   }
 
-  /** After a power cut all may have a wrong address for a while, and nobody could be told. */
+  /** After a power cut all managers may briefly have wrong addresses, with no leader to notify. */
   @Test
   void one_of_several_stays_until_the_leader_has_reached_it_there() {
     NodeHarness node = node(MANAGER.withListeners(BEFORE));
@@ -120,7 +120,7 @@ class AddressWatchTest {
     assertThat(node.self().listeners()).isEqualTo(BEFORE);
   }
 
-  /** The network interfaces of a machine cannot be read at any moment. */
+  /** Reading a machine's network interfaces can fail temporarily. */
   @Test
   void a_node_that_works_has_no_error_because_one_poll_failed() {
     NodeHarness node = new NodeHarness(WORKER);

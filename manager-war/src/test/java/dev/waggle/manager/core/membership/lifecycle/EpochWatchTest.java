@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** R11: what a manager says of the epochs of those that it does not reach. */
+/** R11: tests what a manager reports about the epochs of managers it cannot reach over Raft. */
 class EpochWatchTest {
   private final NodeHarness node = new NodeHarness(MANAGER.withEpoch(new Epoch(2, "aa")));
 

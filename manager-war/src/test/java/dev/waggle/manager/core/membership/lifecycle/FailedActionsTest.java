@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Each action of a request fails in turn: once, and with all that follow it for a while. */
+/** Fails each action of a request in turn: alone, and with all later actions for a while. */
 class FailedActionsTest {
   @TestFactory
   Stream<DynamicTest> init() {
@@ -61,7 +61,7 @@ class FailedActionsTest {
     return node;
   }
 
-  /** A mark does nothing outside of tests. */
+  /** A Mark is only a test hook, so it cannot fail. */
   private static boolean canFail(Object job) {
     return job instanceof NodeAction && !(job instanceof Mark);
   }
@@ -100,7 +100,7 @@ class FailedActionsTest {
     node.pass(30);
 
     node.assertWhole();
-    // A copy that cannot be deleted stays until the next force.
+    // A log copy that cannot be deleted stays until the next forced new cluster.
     boolean lasting = fails.test(Long.MAX_VALUE);
     if (node.jobs(NodeAction.DropLogCopy.class).isEmpty() || !lasting) {
       assertThat(node.facts.logCopy).isEmpty();

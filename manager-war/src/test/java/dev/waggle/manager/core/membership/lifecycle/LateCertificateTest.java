@@ -43,7 +43,7 @@ class LateCertificateTest {
     }
   }
 
-  /** Only the present membership is granted the other role. */
+  /** Starts a renewal that changes {@code self} to {@code next}, and blocks it at {@code late}. */
   private void renewUntil(Class<?> late, NodeIdentity self, NodeIdentity next) {
     node = new NodeHarness(self);
     node.start();

@@ -33,7 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@link Flows}, and requests that meet another flow. */
+/** Tests the rules of {@link Flows}, and requests that arrive during another flow. */
 class NodeStepperTest {
   private static final NodeRequest SEAL = new NodeRequest.Seal();
 

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Clocks that are wrong, stand still or jump, and a worker that keeps its certificate young. */
+/** Tests a worker's certificate renewal with clocks that are wrong, stop or jump. */
 class RenewalClocksTest {
   private final NodeHarness node = new NodeHarness(WORKER);
   private Duration leaderIsFast = Duration.ZERO;
@@ -77,7 +77,7 @@ class RenewalClocksTest {
     assertThat(asked()).isOne();
   }
 
-  /** Of all machines at once, so that the leader gives certificates from the future. */
+  /** All machines' clocks jump together, so the leader issues certificates dated in the future. */
   @Test
   void a_clock_that_was_a_year_ahead_for_a_moment_leaves_no_certificate_from_the_future() {
     moveWallClock(Duration.ofDays(365));
@@ -115,7 +115,7 @@ class RenewalClocksTest {
     assertThat(held()).isNotEqualTo(good);
   }
 
-  /** Its agent cannot find out whether there is a leader of the epoch that it knows. */
+  /** With an expired certificate, the agent cannot check whether its old epoch has a leader. */
   @Test
   void one_whose_certificate_has_expired_goes_over_to_the_swarm_that_was_recreated() {
     node.on(AgentFence.class, ask -> Members.fence(1));

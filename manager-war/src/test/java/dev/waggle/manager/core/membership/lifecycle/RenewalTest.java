@@ -148,7 +148,7 @@ class RenewalTest {
     assertThat(node.facts.credentials.root()).isEqualTo(ROOT);
   }
 
-  /** It was being demoted, and the entry that makes it a manager again is not written yet. */
+  /** The node was being demoted, and the entry that restores its role is not written yet. */
   @Test
   void who_recreates_the_swarm_asks_for_no_role_before_that_is_done() {
     NodeHarness node = demoted(ALONE.withStage(Stage.FORCING));

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class RenewalTimingTest {
   private static final long SECOND = 1_000_000_000L;
-  // A monotonic clock may begin anywhere, also just before it runs over.
+  // A monotonic clock may start at any value, even just before overflow.
   private static final long START = Long.MAX_VALUE - 5 * SECOND;
 
   private final RenewalTiming timing = new RenewalTiming();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class SoleLeadershipTest {
   private final NodeHarness node = new NodeHarness();
 
-  /** Each refusal costs the leadership. */
+  /** Runs an init whose writes get these rejections. Each one also ends the leadership. */
   private Client init(Rejection... refusals) {
     Deque<Rejection> left = new ArrayDeque<>(List.of(refusals));
     node.on(

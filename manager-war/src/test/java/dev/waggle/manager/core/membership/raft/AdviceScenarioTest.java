@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * An operator who reads the advice of three managers and does what it says, on real Raft members
+ * Simulates an operator who follows the recovery advice of three managers, on real Raft members
  * with real logs, for each combination of faults.
  */
 class AdviceScenarioTest {
@@ -45,7 +45,7 @@ class AdviceScenarioTest {
 
   private enum Fault {
     WHOLE,
-    /** The last five bytes are gone, of an entry that is known to be committed. */
+    /** An entry known to be committed has lost its last five bytes. */
     DAMAGED,
     /** A bit of the last entry has flipped. */
     FLIPPED,
@@ -140,7 +140,7 @@ class AdviceScenarioTest {
       assertThat(kept == WRITES || warned).as("a loss is announced: %s", story).isTrue();
     }
 
-    /** Also checks that nothing is to be given up while an election is all that is needed. */
+    /** Returns whether a leader is elected. If so, the advice must not have suggested data loss. */
     private boolean elects() {
       String before = advice();
       for (int i = 0; i < 12 && group.leader().isEmpty(); i++) {
@@ -188,7 +188,7 @@ class AdviceScenarioTest {
           EPOCH.count(), EPOCH.nonce(), Optional.of(false), term, index, List.of(), false, fault);
     }
 
-    /** Takes the first step that can be taken; false if there is none for these disks. */
+    /** Takes the first feasible step of the advice. Returns false if there is none. */
     private boolean follow(String advice) {
       List<String> openable = new ArrayList<>(named(UNLOCK, advice));
       openable.addAll(offIsLost ? List.of() : named(START, advice));

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Raft threads that pause, and slow disks: a busy leader stays, and a half alive one is replaced.
- * All times are virtual.
+ * Raft threads that pause, and slow disks: a busy leader stays, and one that makes no progress is
+ * replaced. All times are virtual.
  */
 class BusyMembersTest {
   private static final List<String> TWO = List.of("a.1", "b.1");
@@ -106,7 +106,7 @@ class BusyMembersTest {
         });
   }
 
-  /** Whoever leads has the work. */
+  /** Always pauses the current leader, since the load moves with the leadership. */
   @Test
   void followers_learn_from_pauses_that_cost_a_term() {
     forSeeds(THREE, () -> assertLearned(() -> group.leader().orElseThrow()));
@@ -182,7 +182,7 @@ class BusyMembersTest {
         });
   }
 
-  /** Its heartbeats and votes still arrive. */
+  /** Drops the sender's log entries. Its heartbeats and votes still arrive. */
   private void loseEntriesOf(Member sender) {
     group.onTheWire(
         (from, to, message) ->

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a healthy group sends, by count and in virtual time. */
+/** Counts the messages that a healthy Raft group sends, in virtual time. */
 class FewMessagesTest {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
 

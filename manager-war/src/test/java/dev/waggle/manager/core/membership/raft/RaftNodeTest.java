@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** One node, message by message: that it decides by the rules, and what it says. */
+/** Feeds single messages to one Raft node and checks its decisions and replies. */
 class RaftNodeTest {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
   private static final long WINDOW = 4 << 20;
@@ -84,7 +84,7 @@ class RaftNodeTest {
     node.flush(now);
   }
 
-  /** Elected while b and c are reachable, with b's votes; its first entry is not committed yet. */
+  /** Returns a leader elected by b, with c also reachable. Its first entry is uncommitted. */
   private RaftNode elected() {
     RaftNode node = node();
     node.view(now, Set.of("b.1", "c.1"), false);
@@ -204,7 +204,7 @@ class RaftNodeTest {
     assertThat(node.voters()).containsExactly("a.1", "b.1");
   }
 
-  /** By the list that it has applied, the library would wait for the dead one for ever. */
+  /** The library uses the last applied voter list, so it would wait forever for the dead voter. */
   @Test
   void one_of_two_voters_removes_the_other_that_has_just_died() {
     RaftNode node = leadingWith(List.of("a.1", "b.1"));
@@ -213,7 +213,7 @@ class RaftNodeTest {
     assertThat(removal).isCompleted();
   }
 
-  /** The library counts the leader before it appends the new list. */
+  /** The library counts the leader's own ack before it appends the new voter list. */
   @Test
   void the_only_voter_does_not_seat_a_second_one_alone() {
     RaftNode node = leadingWith(List.of("a.1"));
@@ -237,7 +237,7 @@ class RaftNodeTest {
     assertThat(node.leads()).isFalse();
   }
 
-  /** Entry 1 names these voters. */
+  /** Returns a leader whose first log entry lists these voters. */
   private RaftNode leadingWith(List<String> voters) {
     log.append(1, List.of(VoterHistory.entry(1, voters)));
     RaftNode node = node();
@@ -250,7 +250,7 @@ class RaftNodeTest {
     return node;
   }
 
-  /** Who checks the managers before stopping one must not count on what the log may forget. */
+  /** An operator who checks the quorum before stopping a manager must see only committed voters. */
   @Test
   void a_new_voter_stands_for_the_others_only_when_its_seat_is_committed() {
     holds();
@@ -276,7 +276,7 @@ class RaftNodeTest {
     return node.status(Duration.ZERO, Optional.empty()).standing();
   }
 
-  /** R6: a run of events in which the leadership ended appends nothing of it. */
+  /** R6: if leadership ends within a batch of events, the batch's proposals are not appended. */
   @Test
   void what_was_proposed_in_a_run_in_which_leadership_ended_is_not_appended() {
     holds();
@@ -293,7 +293,7 @@ class RaftNodeTest {
 
   @Test
   void a_follower_claims_exactly_what_was_sent_and_takes_the_leaders_entries() {
-    holds(1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1); // 2 to 12
+    holds(1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1); // entries 2 to 12
     log.commitIndex(7);
     RaftNode node = node();
     receive(node, "b.1", new Append(2, 7, 1, entries(1, 1, 1, 2), 7, 0));
@@ -353,7 +353,7 @@ class RaftNodeTest {
     receive(node, "b.1", new VoteAnswer(1, 2, true, true)); // into term 2
     pass(node, Duration.ofMillis(700)); // nobody voted: another pre-vote
     receive(node, "b.1", new VoteAnswer(2, 3, true, true)); // into term 3
-    receive(node, "c.1", new VoteAnswer(2, 2, true, false)); // of the round of term 2
+    receive(node, "c.1", new VoteAnswer(2, 2, true, false)); // a late vote from term 2
     assertThat(node.leads()).isFalse();
     receive(node, "c.1", new VoteAnswer(3, 3, true, false));
     assertThat(node.leads()).isTrue();
@@ -419,7 +419,7 @@ class RaftNodeTest {
     assertThat(lastSent(VoteAnswer.class).granted()).isTrue();
   }
 
-  /** A copy of its disk may run beside it: that only a view tells (R15). */
+  /** A clone of the member may be running, which only a JGroups view reveals (R15). */
   @Test
   void the_only_voter_leads_when_it_knows_who_is_there_and_not_before() {
     log.append(1, List.of(VoterHistory.entry(1, List.of("a.1"))));
@@ -485,7 +485,7 @@ class RaftNodeTest {
     assertThat(log.lost()).isEmpty();
   }
 
-  /** It counts what this member acknowledged until its own removal is committed (R21). */
+  /** That leader counts this member's acks until its own removal is committed (R21). */
   @Test
   void a_leader_that_removed_itself_may_still_have_committed_the_lost_record() {
     log.append(1, List.of(VoterHistory.entry(1, List.of("a.1", "b.1", "c.1", "d.1"))));
@@ -550,7 +550,7 @@ class RaftNodeTest {
     assertThat(second).isCompleted();
   }
 
-  /** A released manager repeats the round of a late heartbeat of this leader's former term. */
+  /** A released version echoes the read round of a late heartbeat from the leader's former term. */
   @Test
   void the_round_in_a_refusal_confirms_no_read() {
     holds();
@@ -590,7 +590,7 @@ class RaftNodeTest {
     assertThatThrownBy(() -> write.getNow(null)).hasCauseInstanceOf(OutcomeUnknownException.class);
   }
 
-  /** Its disk is slow in a few seconds of each half minute; the other one always answers. */
+  /** Follower b responds slowly, as with a slow disk. Follower c always responds promptly. */
   @Test
   void one_slow_follower_gives_a_leader_no_longer_without_a_majority() {
     holds();
@@ -613,7 +613,7 @@ class RaftNodeTest {
     assertThat(node.leads()).isFalse();
   }
 
-  /** For ten seconds, b each 1.2 s, c as told; at the end both. */
+  /** For about ten seconds, b acks every 1.2 s and c at the given interval. Both ack at the end. */
   private void bothAnswer(RaftNode node, int tenthsOfC) {
     for (int tenth = 1; tenth <= 96; tenth++) {
       pass(node, Duration.ofMillis(100));
@@ -705,7 +705,7 @@ class RaftNodeTest {
     assertThat(sent.stream().filter(InstallSnapshot.class::isInstance)).hasSize(1);
   }
 
-  /** So many entries that b holds, and a log without them: c needs the snapshot. */
+  /** Replicates entries to b and compacts the log, so that c needs the snapshot. */
   private void startsAtASnapshot(RaftNode node, int entries) {
     for (int i = 0; i < entries; i++) {
       node.propose(now, node.term(), new byte[] {1}, new FutureCallback<>());
@@ -724,7 +724,7 @@ class RaftNodeTest {
     receive(node, member, new AppendAnswer(node.term(), true, log.lastAppended(), 0));
   }
 
-  /** A minute in which c says nothing. */
+  /** Runs for a minute in which c does not respond. */
   private void onlyBAnswers(RaftNode node) {
     for (int i = 0; i < 600; i++) {
       holdsAll(node, "b.1");
@@ -732,7 +732,7 @@ class RaftNodeTest {
     }
   }
 
-  /** What is sent into a line that is cut piles up in front of it. */
+  /** Messages sent on a dead connection pile up in the send queue. */
   @Test
   void who_says_nothing_is_sent_signs_of_life_only() {
     holds();

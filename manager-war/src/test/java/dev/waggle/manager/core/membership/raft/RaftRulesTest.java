@@ -14,11 +14,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** Each rule alone, by the paper's examples and by those that the library gets wrong. */
+/** Tests each rule with the Raft paper's examples, and with cases that jgroups-raft gets wrong. */
 class RaftRulesTest {
   private static final RaftRules RULES = RaftRules.ALL;
 
-  /** A log whose entry i has the i-th of the terms, the first behind the base. */
+  /** A log whose entries have the given terms, starting at index {@code base + 1}. */
   private record TestLog(long base, long commitIndex, List<Long> terms) implements LogView {
     static TestLog of(long commit, long... terms) {
       return new TestLog(0, commit, java.util.Arrays.stream(terms).boxed().toList());

@@ -17,9 +17,9 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules by name, each in a group in which it matters: the group keeps what Raft promises with
- * all rules, and breaks it when that one is left out. A scenario runs with several seeds, since
- * delays decide who is first.
+ * Runs a scenario for each Raft rule. The group must keep Raft's guarantees with all rules, and
+ * violate them with that rule disabled. Each scenario runs with several seeds, since random delays
+ * decide races.
  */
 class RaftScenarioTest {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
@@ -58,7 +58,7 @@ class RaftScenarioTest {
     group.run(Duration.ofMillis(millis));
   }
 
-  /** Writes until some are acknowledged. */
+  /** Writes until {@code more} additional writes are acknowledged. */
   private static void write(SimulatedGroup group, int more) {
     int enough = group.acknowledged.size() + more;
     for (int i = 0; i < 2_000 && group.acknowledged.size() < enough; i++) {
@@ -130,7 +130,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** The leader's entries of its own term are lost on the way, older ones are not. */
+  /** Drops the entries of the leader's own term from the message, and keeps older ones. */
   private static RaftMessage withoutItsOwn(Append append) {
     List<LogEntry> old =
         append.entries().stream().filter(entry -> entry.term() < append.term()).toList();
@@ -173,7 +173,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** R5 in so far as a disk keeps it: with a disk that forgets votes there are two leaders. */
+  /** Tests the durability part of R5: a disk that loses votes allows two leaders. */
   @Test
   void r5_a_vote_is_on_the_disk_before_it_is_given() {
     assertThat(votesKeptBy(false)).as("a disk that keeps what it was told to").isTrue();
@@ -202,7 +202,7 @@ class RaftScenarioTest {
     return true;
   }
 
-  /** In one run of events a write comes, the leadership ends, and the next one begins. */
+  /** Within one batch of events, a write arrives and the leader resigns and is re-elected. */
   @Test
   void r6_what_was_proposed_in_a_term_is_not_appended_in_the_next() {
     needs(
@@ -265,7 +265,7 @@ class RaftScenarioTest {
     healAndAgree(group);
   }
 
-  /** After a power cut nobody knows that the five are committed; two of them are no majority. */
+  /** After a power cut no member knows that the five-voter list is committed. It still applies. */
   @Test
   void r9_the_newest_configuration_counts_although_nobody_knows_that_it_is_committed() {
     needs(
@@ -290,7 +290,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** The bug of the one-server changes: two changes by two leaders share no majority. */
+  /** The known single-server change bug: two leaders' changes can have disjoint majorities. */
   @Test
   void r10_a_new_leader_changes_nothing_before_its_own_entry_is_committed() {
     needs(
@@ -319,7 +319,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** A bridge: the leader reaches nobody, and no view shows it. */
+  /** The leader's links to all followers are cut, but the JGroups view does not change. */
   @Test
   void r12_a_voter_that_hears_no_leader_looks_for_another() {
     needs(
@@ -353,7 +353,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** One that hears the leader no more, but all others, does not throw it out again and again. */
+  /** A member that is cut off from the leader only must not keep deposing it. */
   @Test
   void r12_who_hears_its_leader_keeps_it() {
     needs(
@@ -411,7 +411,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** As above, but c lacks no more than b has lost: by what is left they are equal. */
+  /** As above, but the third member lacks only the lost record, so both logs look equal. */
   @Test
   void r14_whoever_lost_a_record_elects_nobody_who_lacks_it() {
     needs(
@@ -452,7 +452,7 @@ class RaftScenarioTest {
     assertThat(group.acknowledged).hasSize(before + 1);
   }
 
-  /** The copy has the votes of the original as they were, and claims what it holds itself. */
+  /** The clone inherits the original's votes, and acks entries that only the clone has. */
   @Test
   void r15_a_disk_that_runs_twice_elects_nobody_and_loses_nothing() {
     needs(WithoutRule.R15, (rules, seed) -> runsTwice(rules, seed, THREE));
@@ -481,7 +481,7 @@ class RaftScenarioTest {
     healAndAgree(group);
   }
 
-  /** The leader knows better than a disk that was put back to an earlier day. */
+  /** A follower's disk is restored from an older copy, and the leader must catch it up. */
   @Test
   void an_older_disk_is_brought_up_to_date_while_a_leader_lives() {
     for (int seed = 1; seed <= SEEDS; seed++) {
@@ -518,7 +518,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** What a cut line between a leader and another member does: a third one reaches both. */
+  /** The link between the leader and one member is cut, while a third member reaches both. */
   @Test
   void r18_a_leader_makes_room_for_one_that_everybody_hears() {
     needs(
@@ -540,7 +540,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** It asks for votes each time before it hears the leader, as one does that never hears it. */
+  /** After each start the member requests votes, just like one cut off from the leader. */
   @Test
   void r18_a_manager_that_starts_again_and_again_deposes_nobody() {
     for (int seed = 1; seed <= SEEDS; seed++) {
@@ -560,7 +560,7 @@ class RaftScenarioTest {
     }
   }
 
-  /** What is there when the second of three fails before the first one's return is in a view. */
+  /** This happens when one of three members fails before the view shows another one's return. */
   @Test
   void r19_two_that_no_view_shows_each_other_elect_one_of_them() {
     needs(
@@ -580,7 +580,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** What a power cut of all machines leaves while they write, in each way that a disk has. */
+  /** Simulates a power cut of all machines during a write, with every kind of torn write. */
   @Test
   void r20_a_record_that_was_being_written_costs_nobody_its_vote() {
     needs(
@@ -613,7 +613,7 @@ class RaftScenarioTest {
         .isInstanceOf(LogFailedException.class);
   }
 
-  /** A killed process leaves in the cache what the disk has not. */
+  /** A killed process can leave data in the page cache that is not yet on disk. */
   @Test
   void r20_what_a_start_reads_is_on_the_disk_before_anybody_hears_of_it() {
     assertThat(isKeptAfterKill(true)).isTrue();
@@ -654,7 +654,7 @@ class RaftScenarioTest {
     return true;
   }
 
-  /** Of two, one wrote it alone and cannot read it any more: nobody was told that it is there. */
+  /** Only one of two members wrote the damaged record, so it was never acknowledged. */
   @Test
   void r21_a_lost_record_that_nobody_has_holds_nobody_up() {
     needs(
@@ -678,7 +678,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** The third does not know yet that it votes, so that it never stands. */
+  /** The third member does not know yet that it is a voter, so it never becomes a candidate. */
   @Test
   void r21_also_a_manager_that_is_being_added_says_that_it_lacks_the_record() {
     needs(
@@ -696,7 +696,7 @@ class RaftScenarioTest {
         });
   }
 
-  /** Every half second somebody gets no processor for up to 1.8 s, which is more than a silence. */
+  /** Every half second a member stalls for up to 1.8 s, which exceeds the election timeout. */
   @Test
   void members_that_are_starved_of_processors_keep_their_leader() {
     long changes = 0;

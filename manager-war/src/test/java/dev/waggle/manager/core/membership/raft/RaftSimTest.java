@@ -78,7 +78,7 @@ class RaftSimTest {
     assertThat(counts.get("unknown")).isPositive();
   }
 
-  /** Each process shuffles the sets of the JDK in its own way: nothing may depend on it. */
+  /** The iteration order of JDK sets differs between JVMs, and must not affect a run. */
   @Test
   void a_seed_is_the_same_run_in_another_process() throws Exception {
     Process other =
@@ -94,7 +94,7 @@ class RaftSimTest {
     }
   }
 
-  /** For the other process. */
+  /** Prints the digests in the second JVM. */
   public static void main(String[] args) {
     System.out.print(digests());
   }
@@ -107,8 +107,8 @@ class RaftSimTest {
   }
 
   /**
-   * What the exploration overlooked, it would overlook in our classes as well. The other rules need
-   * a situation that chance hardly makes: {@link RaftScenarioTest}.
+   * Checks that the random simulation can find bugs. The other rules need situations that rarely
+   * occur at random, so {@link RaftScenarioTest} covers them.
    */
   @ParameterizedTest
   @EnumSource(names = {"R1", "R3", "R4", "R7", "R9", "R15"})
@@ -215,7 +215,7 @@ class RaftSimTest {
     }
   }
 
-  /** The same data directory runs twice for a while, until somebody stops the copy. */
+  /** Runs a clone of the member's data directory for a while. */
   private static void copyDisk(SimulatedGroup group, SimulatedGroup.Member original) {
     if (original.up && !group.hasCopy(original)) {
       group.runCopyOf(original);
@@ -224,9 +224,9 @@ class RaftSimTest {
   }
 
   /**
-   * In the record that a member wrote last. What may need the operator is not played here: two that
-   * lost the same record, one that lost a list of voters; nor is it who lost more than a record,
-   * since that one comes back with another raft id.
+   * Corrupts a byte in a member's last record. Skips the cases that may need an operator: two
+   * members losing the same record, and a lost voter list. Also skips the loss of several records,
+   * since such a member rejoins with a new raft id.
    */
   private static void changeByte(SimulatedGroup group, SimulatedGroup.Member victim) {
     if (group.hasCopy(victim)
@@ -236,7 +236,7 @@ class RaftSimTest {
       return;
     }
     group.crash(victim);
-    victim.disk.powerBack(); // a copy would not know whether only the process had ended
+    victim.disk.powerBack(); // copy() cannot tell a kill from a power cut
     SimulatedDisk before = victim.disk.copy();
     victim.disk.flip("entries", -1 - group.random.nextInt(60));
     try {
@@ -246,7 +246,7 @@ class RaftSimTest {
       }
       group.crash(victim);
     } catch (DamagedLogException e) {
-      // as below
+      // the damage is undone below
     }
     victim.disk = before;
   }

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One member on the library: that the library does the work, and what the guards add to it. */
+/** Tests one member on jgroups-raft: the library's replication, and the guards added to it. */
 class ReplicationTest {
   private static final List<String> THREE = List.of("a.1", "b.1", "c.1");
 
@@ -55,7 +55,7 @@ class ReplicationTest {
     node.start(0);
   }
 
-  /** In term 2; b and c hold its first entry, which is entry 2. */
+  /** Makes the node the leader of term 2. Its first entry, entry 2, is replicated to b and c. */
   private void lead() {
     node.view(0, Set.of("b.1", "c.1"), false);
     node.tick(100);
@@ -241,7 +241,7 @@ class ReplicationTest {
     assertThat(background).isEmpty();
   }
 
-  /** Both would be staged in the same file. */
+  /** Both snapshots would be staged in the same file. */
   @Test
   void a_snapshot_that_is_asked_for_waits_for_the_one_that_is_being_written() {
     lead();
@@ -307,7 +307,7 @@ class ReplicationTest {
     assertThat(sentToB()).as("one entry, the rest, the next batch").containsExactly(3L, 6L, 7L);
   }
 
-  /** With two voters no second answer comes that would start it. */
+  /** With two voters, no second response arrives that could start the next round. */
   @Test
   void the_next_round_of_reads_starts_when_the_last_one_is_confirmed() {
     lead();

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Red is for now only. */
+/** Tests service views. Only current failures, not past ones, mark a service as unhealthy. */
 class ServiceViewsTest {
   @Test
   void old_failures_are_a_chain_and_no_problem() {

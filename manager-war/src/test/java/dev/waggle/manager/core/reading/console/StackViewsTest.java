@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** Networks, secrets, configs and stacks, of a swarm that the real commands and deciders made. */
 class StackViewsTest {
-  /** In every value that a viewer must not read. */
+  /** A canary contained in every value that a viewer must not see. */
   private static final String MARK = "hush";
 
   private static final String SHOP =

@@ -17,7 +17,7 @@ import dev.waggle.manager.core.state.ClusterState;
 import dev.waggle.model.task.TaskState;
 import org.junit.jupiter.api.Test;
 
-/** Why tasks wait that the real scheduler has left without a node. */
+/** Tests the reasons shown for tasks that the real scheduler left pending. */
 class WaitingTest {
   @Test
   void a_lack_of_memory_is_told_with_numbers_and_what_would_help() {

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** A forecast ends soon, whatever it is asked, and says what it has left out. */
+/** Checks that every forecast does bounded work, and reports what it omitted. */
 class ForecastBoundsTest {
 
   @Test

@@ -116,7 +116,7 @@ class PlanSecrecyTest {
         after(
             state,
             (draft, context) -> {
-              context.freshId(); // each context begins with the id that the first content has
+              context.freshId(); // skip the id that the first secret already has
               return Verdict.accepted(
                   SecretCommands.replace("password", bytes(HIDDEN), Optional.empty())
                       .decide(draft, context)

@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a plan says of each kind of request. {@code ForecastSimTest} holds it against reality. */
+/** Tests the plan for each kind of request. {@code ForecastSimTest} checks plans' accuracy. */
 class PlanTest {
   private static final long GB = 1_000_000_000L;
 

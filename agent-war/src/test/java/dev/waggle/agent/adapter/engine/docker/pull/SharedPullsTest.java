@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The test plays the engine, on a real socket: a cancelled pull is a closed connection. */
+/** Fakes the engine on a real socket, since cancelling a pull closes its connection. */
 @Timeout(120)
 class SharedPullsTest {
   private static final WantedImage WEB = new WantedImage("web:1", Optional.empty());
@@ -218,7 +218,7 @@ class SharedPullsTest {
     assertThat(later.get()).isEmpty();
   }
 
-  /** Less than twice the first limit passes, so the second attempt does not stall. */
+  /** Advances time by less than twice the first timeout, so the second attempt does not stall. */
   private void stallUntil(Callable<Boolean> begun, Callable<Boolean> noticed) {
     await().atMost(Duration.ofMinutes(1)).until(begun);
     nanos.addAndGet(SHORT.multipliedBy(13).toNanos());
