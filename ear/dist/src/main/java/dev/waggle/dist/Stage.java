@@ -68,7 +68,7 @@ public final class Stage {
     client.describeLibraries(List.of());
   }
 
-  /** The server writes this jar while it is unpacked, with the time of day. */
+  /** Resets the timestamps of a jar that Payara generates, so that the build is reproducible. */
   private void redate(String jar) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipInputStream in = new ZipInputStream(Files.newInputStream(tree.resolve(jar)));
@@ -101,7 +101,7 @@ public final class Stage {
     write("share/doc/waggle/notices.gz", Copyright.notices(jars));
   }
 
-  /** By these {@code bin/waggle} finds a half-finished upgrade. SHA-256 would slow each start. */
+  /** Lets {@code bin/waggle} detect a half-finished upgrade. SHA-256 would slow each start. */
   private void writeChecksums() throws IOException, InterruptedException {
     Path lib = tree.resolve("lib");
     Files.deleteIfExists(lib.resolve("checksums"));
@@ -150,7 +150,7 @@ public final class Stage {
     }
   }
 
-  /** Debian wants one in every package. What each version changes is in the manual. */
+  /** Debian requires a changelog in every package. This one points to the manual. */
   private void writeChangelog(Path file, String maintainer) throws IOException {
     String date =
         DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss '+0000'", Locale.ENGLISH)
@@ -177,7 +177,7 @@ public final class Stage {
     Files.write(file, file.toString().endsWith(".gz") ? gzipped(bytes) : bytes);
   }
 
-  /** As {@code gzip -9n}, which Debian's policy asks for. */
+  /** Compresses like {@code gzip -9n}, as Debian's policy requires. */
   private static byte[] gzipped(byte[] plain) throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out =

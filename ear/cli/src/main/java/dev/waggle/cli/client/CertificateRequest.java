@@ -16,7 +16,7 @@ final class CertificateRequest {
 
   private CertificateRequest() {}
 
-  /** As PEM text. */
+  /** Returns the signed request as PEM text. */
   static String of(KeyPair key) {
     String info =
         der(
@@ -34,7 +34,7 @@ final class CertificateRequest {
     }
   }
 
-  /** In hex digits. With this curve no content has more than 255 bytes. */
+  /** Encodes a DER element in hex. With P-256, no content exceeds 255 bytes. */
   private static String der(int tag, String content) {
     int length = content.length() / 2;
     return "%02x%s%02x%s".formatted(tag, length < 128 ? "" : "81", length, content);

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class Columns {
   private Columns() {}
 
-  /** The first {@code left} columns are aligned left. Empty if the body is. */
+  /** Formats a table with the first {@code left} columns left-aligned. Empty without rows. */
   public static List<String> of(String heading, int left, Stream<List<String>> body) {
     List<List<String>> rows = Stream.concat(Stream.of(List.of(heading.split(" "))), body).toList();
     String format =

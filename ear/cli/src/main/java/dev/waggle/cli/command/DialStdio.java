@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Requests through {@code docker system dial-stdio}, which knows contexts, TLS and ssh. The
- * connection is kept: each new one is a login, and firewalls limit those.
+ * Sends requests through {@code docker system dial-stdio}, which handles contexts, TLS and ssh. The
+ * connection is reused, because each new one is a login, and firewalls rate-limit logins.
  */
 final class DialStdio implements Connection {
   private static final int MOST_COMPLAINT = 1_000;
@@ -74,7 +74,7 @@ final class DialStdio implements Connection {
     }
   }
 
-  /** {@code docker} closes its output first, and then says why. */
+  /** Waits briefly for the error text, which {@code docker} prints after closing its output. */
   private static String complaint(Process docker) throws IOException {
     docker.onExit().completeOnTimeout(docker, 1, TimeUnit.SECONDS).join();
     InputStream errors = docker.getErrorStream();
@@ -82,7 +82,7 @@ final class DialStdio implements Connection {
         .strip();
   }
 
-  /** By handles, because {@link Process#destroy} waits for a blocked write. */
+  /** Kills through handles, because {@link Process#destroy} waits for a blocked write. */
   private static void end(Process docker) {
     List<ProcessHandle> children = docker.descendants().toList();
     docker.toHandle().destroyForcibly();

@@ -20,7 +20,7 @@ public final class DockerClient {
   private final LocalHttp http;
   private final Duration timeout;
 
-  /** Its message is the server's, or the status if the server gave none. */
+  /** A non-2xx response. The message is the server's, or the status if it sent none. */
   public static final class ErrorResponse extends IOException {
     private final int status;
     private final String message;
@@ -46,7 +46,7 @@ public final class DockerClient {
       return explained;
     }
 
-    /** A missing object is a 404, too, but has other words. */
+    /** Compares the message, because a missing object also has status 404. */
     public boolean isUnknownRoute() {
       return message.equals("page not found");
     }
@@ -57,13 +57,13 @@ public final class DockerClient {
           || message.matches("(?s).*(does not have a leader|lost leader status).*");
     }
 
-    /** There is no leader, for example. A write may be applied all the same. */
+    /** Returns whether the status is 503, as without a leader. A write may still be applied. */
     public boolean isUnavailable() {
       return status == 503;
     }
   }
 
-  /** A request, for a command that puts all its failures into its own words. */
+  /** A request, passed to a helper that translates its failures into the command's messages. */
   public interface Call<T> {
     T at(String path) throws IOException;
   }

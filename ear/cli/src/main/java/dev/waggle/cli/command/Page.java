@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Lines of text: a first one, then sections. */
+/** Builds a command's text output: a title line followed by sections. */
 public final class Page {
   private final List<String> lines = new ArrayList<>();
 
@@ -13,7 +13,7 @@ public final class Page {
     lines.add(first);
   }
 
-  /** Left out if it has no rows. */
+  /** Adds a section, unless it has no rows. */
   public void section(String heading, Stream<String> rows) {
     List<String> all = rows.toList();
     if (!all.isEmpty()) {
@@ -31,7 +31,7 @@ public final class Page {
     lines.add("  " + text);
   }
 
-  /** Counts what the leader has left out of the last section. */
+  /** Adds "and N more" for the rows that the leader omitted from the last section. */
   public void more(int count, String noun) {
     if (count > 0) {
       row("and " + Words.count(count, "more " + noun));

@@ -9,18 +9,18 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * New files that only their owner can read. Each is created and opened in one step: between two,
- * the directory's owner could put a link in its place, and root would write where that leads.
+ * Creates files that only their owner can read. Each is created and opened in one step. Otherwise
+ * the directory's owner could swap in a symlink, and root would write to its target.
  */
 public final class PrivateFile {
   private PrivateFile() {}
 
-  /** An unused, hidden name for what becomes {@code file} once it is complete. */
+  /** Returns a hidden temporary path, to be renamed to {@code file} when complete. */
   public static Path partOf(Path file) {
     return file.resolveSibling(".waggle-" + UUID.randomUUID() + ".part");
   }
 
-  /** Fails if the name is taken, also by a link. */
+  /** Creates and opens the file. Fails if the path exists, even as a symlink. */
   public static FileChannel create(Path file) throws IOException {
     return FileChannel.open(
         file,

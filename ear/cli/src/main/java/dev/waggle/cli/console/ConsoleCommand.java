@@ -53,7 +53,7 @@ public final class ConsoleCommand extends SwarmCommand {
         .findFirst();
   }
 
-  /** Whether what is written to the descriptor is kept: it is a file, or the journal's socket. */
+  /** Returns whether the file descriptor leads to a file or to the journal's socket. */
   public static boolean isLog(Path descriptor) {
     try {
       return Files.isRegularFile(descriptor)
@@ -63,7 +63,7 @@ public final class ConsoleCommand extends SwarmCommand {
     }
   }
 
-  /** What its reader must know about a link. */
+  /** Returns the notes to print with a link: expiry, role and how to connect. */
   static List<String> notes(LinkGrant grant) {
     List<String> lines = new ArrayList<>();
     lines.add(terms(grant));

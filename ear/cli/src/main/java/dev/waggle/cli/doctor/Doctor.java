@@ -80,7 +80,7 @@ final class Doctor {
         : Finding.unknown("node", text, "sudo waggle doctor");
   }
 
-  /** A member ignores {@code --join}, whose manager may be long gone. */
+  /** A swarm member ignores {@code --join}, because that manager may no longer exist. */
   private static List<Endpoint> peers(Map<String, String> given, KnownSwarm swarm) {
     String join = swarm.isMember() ? "" : given.getOrDefault("join", "");
     return Stream.of((given.getOrDefault("peers", "") + " " + join).split(" "))
@@ -90,7 +90,7 @@ final class Doctor {
         .toList();
   }
 
-  /** The clock's come first, then those of each node. */
+  /** Runs the checks in parallel. Returns the clock findings first, then each node's. */
   private static List<Finding> together(List<Supplier<Finding>> checks) {
     ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
     try {

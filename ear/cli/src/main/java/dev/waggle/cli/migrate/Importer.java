@@ -14,19 +14,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The writer of this swarm. A plan with a refused step is computed again from the new state: a
- * node's version may have moved on, or a second import may have been faster.
+ * Applies a plan to this swarm. If a step is refused, it is planned again from the current state: a
+ * node's version may have changed, or a concurrent import may have done the step.
  */
 final class Importer {
   private static final int ATTEMPTS = 3;
 
-  /** A plan for any state of this swarm. */
+  /** Computes the steps from the current state of this swarm. */
   interface Planner {
     List<Step> steps(Inventory here);
   }
 
   /**
-   * The outcome.
+   * The result of applying a plan.
    *
    * @param done the steps that were carried out
    * @param refused the steps that the swarm refused, with its reason as their summary
@@ -55,9 +55,9 @@ final class Importer {
   }
 
   /**
-   * Carries out the steps that were shown, and nothing else.
+   * Applies only the steps that were shown to the operator.
    *
-   * @throws Failure if it is open whether a write happened; nothing is sent after that one
+   * @throws Failure if the outcome of a write is unknown; no further request is sent
    */
   Outcome apply(List<Step> shown, Planner planner) {
     Outcome outcome = persistently(shown, planner);
@@ -98,7 +98,7 @@ final class Importer {
           send(write);
         }
         if (step.service().isPresent()) {
-          // Services come last, so by now all that they use has its id.
+          // Services come last, so their networks, secrets and configs have ids by now.
           ids = ids.isPresent() ? ids : Optional.of(here());
           create(step.service().get(), ids.get());
         }
@@ -111,7 +111,7 @@ final class Importer {
     return refused;
   }
 
-  /** A missing network's name must not be sent: the swarm would try it as the start of an id. */
+  /** Checks the networks first, because the swarm would try an unknown name as an id prefix. */
   private void create(ServiceSpec named, Inventory here) throws Refused {
     for (String network : References.networks(named)) {
       if (here.network(network).isEmpty()) {

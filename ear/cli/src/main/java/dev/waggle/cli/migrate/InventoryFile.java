@@ -14,12 +14,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** An inventory in a file. It outlives Docker's last manager, and goes where no socket does. */
+/** A saved inventory, for importing when Docker's managers are gone or unreachable. */
 record InventoryFile(long waggleImport, Instant savedAt, Inventory inventory) {
   private static final long FORMAT = 1;
   private static final long MOST_BYTES = 64L << 20;
 
-  /** Writes the whole file or none. Only its owner can read it: specs hold passwords. */
+  /** Writes the file atomically. Only its owner can read it: specs hold passwords. */
   static void save(Inventory inventory, Instant now, Path file) {
     if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new Failure(file + " exists: choose another name, or remove it");

@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A manager's socket, for reading. This is the only class that gets Docker's socket, and it sends
- * nothing but GET. Paths have no API version, so that each engine answers with all its fields.
+ * Reads a swarm through a manager's socket. Only this class uses Docker's socket, and it sends only
+ * GET. Paths have no API version, so that each engine answers with all its fields.
  */
 final class SwarmReader {
   static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -74,10 +74,10 @@ final class SwarmReader {
     this.docker = new DockerClient(socket, TIMEOUT);
   }
 
-  /** The objects, without asking for tasks. */
+  /** Reads all objects except tasks. */
   Inventory objects() {
     Inventory.Swarm swarm = swarm();
-    // Services come first: what they use cannot be removed before it is read.
+    // Read services first: the objects that they use cannot be removed meanwhile.
     List<Service> services =
         sorted("/services?status=true", Service.class, Service::name).stream()
             .map(Service::withoutPreviousSpec)
@@ -105,8 +105,8 @@ final class SwarmReader {
   }
 
   /**
-   * The objects, and what only tasks tell: where volumes and secrets are, and the options of
-   * networks with a local driver, which a manager omits from the network itself.
+   * Reads all objects, plus facts found only in tasks: where volumes and secrets are, and the
+   * options of networks with a local driver, which a manager omits from the network itself.
    */
   Inventory everything() {
     Inventory read = objects();
@@ -180,7 +180,7 @@ final class SwarmReader {
     return member.cluster();
   }
 
-  /** No list has them. */
+  /** Inspects the predefined networks one by one, because the network list omits them. */
   private Map<String, String> predefined() {
     Map<String, String> names = new TreeMap<>();
     for (String name : List.of("bridge", "host")) {
@@ -211,7 +211,7 @@ final class SwarmReader {
     }
   }
 
-  /** Without the prefix that Docker's gRPC adds. */
+  /** Returns the error message without Docker's gRPC prefix. */
   static String message(Exception failure) {
     return String.valueOf(failure.getMessage()).replaceFirst("^rpc error: code = \\w+ desc = ", "");
   }

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A terminal's window, which {@code --watch} draws anew. */
+/** The size of the terminal that {@code --watch} redraws. */
 record Screen(int rows, int columns) {
   static final String CLEAR = "\033[H\033[J";
 
-  /** From what {@code stty size} prints. A terminal without a size says {@code 0 0}. */
+  /** Parses the output of {@code stty size}. Empty for {@code 0 0}, which means unknown. */
   static Optional<Screen> of(String size) {
     return Optional.of(size)
         .filter(text -> text.matches("[1-9]\\d{0,4} [1-9]\\d{0,4}"))
@@ -17,7 +17,7 @@ record Screen(int rows, int columns) {
         .map(both -> new Screen(Integer.parseInt(both[0]), Integer.parseInt(both[1])));
   }
 
-  /** Cuts the end, because scrolling would hide the largest users. */
+  /** Truncates the lines to the screen, because scrolling would hide the top consumers. */
   List<String> fit(List<String> lines) {
     List<String> shown = new ArrayList<>();
     int free = rows - 2; // for the note and the cursor

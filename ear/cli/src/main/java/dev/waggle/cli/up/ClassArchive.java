@@ -24,12 +24,12 @@ public final class ClassArchive {
   private static final int FIRST_PORT = 20_000;
   private static final int LAST_PORT = 30_000;
 
-  /** Writing it takes ten seconds of a slow machine. */
+  /** The stop timeout. Writing the archive takes ten seconds on a slow machine. */
   private static final Duration STOP = Duration.ofMinutes(5);
 
   private static final String OPTIONS = "WAGGLE_JAVA_OPTS";
 
-  /** Common keys, and no task that could be left behind. */
+  /** A stack with common Compose keys. It has no replicas, so no task can be left behind. */
   private static final String STACK =
       """
       services:
@@ -92,7 +92,7 @@ public final class ClassArchive {
     }
   }
 
-  /** A failure costs only the command's archive. */
+  /** Creates the command line's own class archive. A failure is not fatal. */
   private void deployStack() throws InterruptedException {
     String words = "stack deploy --data-dir 1 --yes --resolve-image never -c compose.yaml shop";
     ProcessBuilder command = new ProcessBuilder(script.toAbsolutePath().toString());

@@ -9,7 +9,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The commands that {@code up} offers: only those that work as printed, on this swarm. */
+/** The commands that {@code waggle up} suggests. Each works as printed on this swarm. */
 final class NextSteps {
 
   static final String SERVICE = "web";
@@ -30,10 +30,10 @@ final class NextSteps {
   }
 
   /**
-   * The example stack, if the manual is there: in a checkout, an archive or the package.
+   * Returns the command that deploys the manual's example stack, if the manual is installed.
    *
-   * @param script where {@code bin/waggle} is
-   * @param from the reader's directory
+   * @param script the path of {@code bin/waggle}
+   * @param from the user's working directory
    */
   static Optional<String> example(String typed, Path script, Path from) {
     return Stream.of("..", "../share/doc/waggle", "../../doc/waggle")
@@ -52,7 +52,7 @@ final class NextSteps {
             });
   }
 
-  /** The text as one word of a shell. */
+  /** Quotes the text as one shell word. */
   static String quoted(String text) {
     return text.matches("[\\w./:@+-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
   }

@@ -24,7 +24,7 @@ final class NodeWait {
   /** The CPU time per node that counts as progress. An idle node uses it in 150 s. */
   private static final Duration WORK = Duration.ofSeconds(4);
 
-  /** What is still missing, as in "waiting for …"; empty when it is there. */
+  /** Returns the text that follows "waiting for", or an empty string if the condition holds. */
   interface Check {
     String missing() throws InterruptedException;
   }
@@ -81,7 +81,7 @@ final class NodeWait {
         return missing;
       }
       if (now > saysAt) {
-        saysAt = now + (now - began); // later and later
+        saysAt = now + (now - began); // the interval doubles
         progress.accept("waiting for " + missing);
       }
       Thread.sleep(STEP.toMillis());

@@ -27,7 +27,7 @@ final class Share {
     }
   }
 
-  /** What this machine has, for tasks that are its processes. */
+  /** Returns this machine's capacity, for tasks that run as plain processes. */
   static Capacity ofThisMachine() {
     return new Capacity(Runtime.getRuntime().availableProcessors(), memory());
   }

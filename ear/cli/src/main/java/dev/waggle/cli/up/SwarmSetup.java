@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Makes one swarm of running nodes, going on from wherever the last run ended. */
+/** Joins running nodes into one swarm, resuming wherever the last run stopped. */
 final class SwarmSetup {
   static final String SERVICE = "hello";
   private static final String IMAGE = "alpine";
@@ -64,7 +64,7 @@ final class SwarmSetup {
     }
   }
 
-  /** Without a limit: it waits for a person, and the nodes would end with this process. */
+  /** Has no timeout: a person must unlock the nodes, and giving up would stop them. */
   private void awaitUnlocked() throws InterruptedException {
     List<UpNode> locked = new ArrayList<>();
     for (UpNode node : nodes) {
@@ -150,7 +150,7 @@ final class SwarmSetup {
     return membership.localNodeState();
   }
 
-  /** Runs the first service, if it is not there, and waits until its tasks run. */
+  /** Creates the demo service if it is missing, and waits until its tasks run. */
   void runService() throws InterruptedException {
     SwarmApi api = nodes.get(0).api();
     try {
@@ -171,7 +171,7 @@ final class SwarmSetup {
     return "";
   }
 
-  /** Removes the first service, and waits until its tasks have ended. */
+  /** Removes the demo service, and waits until its tasks have ended. */
   void removeService() throws InterruptedException {
     SwarmApi api = nodes.get(0).api();
     api.removeService(SERVICE);
@@ -194,13 +194,13 @@ final class SwarmSetup {
     progress.accept(last.get());
   }
 
-  /** So that the first service finds them all. */
+  /** Counts the ready nodes. The demo service waits for them, so that it spreads over all. */
   private Count readyNodes(SwarmApi api) {
     long ready = api.readyNodes();
     return new Count(ready, nodes.size(), ready + " of " + nodes.size() + " nodes are ready");
   }
 
-  /** As many are wanted as the service says now: it may have been scaled since it was made. */
+  /** Compares with the current replica count, because the service may have been scaled. */
   private static Count runningTasks(SwarmApi api) {
     List<Progress> tasks = api.tasksOf(SERVICE);
     long wanted = api.replicasOf(SERVICE).orElse((long) tasks.size());

@@ -131,7 +131,6 @@ final class Up {
     }
   }
 
-  /** Whether nobody listens on this port of 127.0.0.1. */
   static boolean isFree(int port) {
     try (ServerSocket socket = new ServerSocket()) {
       socket.bind(new InetSocketAddress("127.0.0.1", port));
@@ -175,7 +174,7 @@ final class Up {
     printLink(api);
   }
 
-  /** The link makes its reader root, so it stays out of a log file and the journal. */
+  /** Prints a console link, unless the output is logged: the link grants root access. */
   private void printLink(SwarmApi api) {
     String command =
         typed + " console --data-dir " + NextSteps.quoted(String.valueOf(api.socket().getParent()));

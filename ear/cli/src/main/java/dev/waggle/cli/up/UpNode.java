@@ -66,7 +66,7 @@ final class UpNode {
     }
   }
 
-  /** Whether this {@code up} started it. */
+  /** Returns whether this run started the node. */
   boolean isOurs() {
     return process != null;
   }
@@ -79,7 +79,7 @@ final class UpNode {
         : Optional.of(started.exitValue());
   }
 
-  /** The last line on its console: why it ended. */
+  /** Returns the last line of the node's output, which explains an exit. */
   String lastLine() {
     try {
       List<String> lines = Files.readAllLines(console(), UTF_8);

@@ -13,11 +13,10 @@ import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /**
- * What the first {@code up} chose and each later one keeps: how tasks run, and on which port each
- * node listens.
+ * The task runtime and ports that the first {@code waggle up} chose. Later runs reuse them.
  *
  * @param runtime {@code docker} or {@code process}
- * @param ports the cluster port of node 1, 2, …; the next one is its Raft port
+ * @param ports the cluster port of node 1, 2, …; each node's Raft port is one higher
  */
 record UpPlan(String runtime, List<Long> ports) {
   static final int FIRST_PORT = 2377;

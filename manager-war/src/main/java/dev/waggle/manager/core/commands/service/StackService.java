@@ -43,7 +43,7 @@ public final class StackService {
         .findFirst();
   }
 
-  /** Tries a failed service again. One that is held forgets the failures of its dependencies. */
+  /** Tries a failed service again. A held service ignores earlier failures of its dependencies. */
   public static void retry(Draft draft, Service service, DecisionContext context) {
     if (service.hold().isPresent()) {
       Hold hold = service.hold().get().withWrittenAtMillis(context.clusterMillis());

@@ -29,7 +29,7 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST, REPLACE_SECRET, ROLLBACK, STACK_ROLLBACK ->
           withPolicies(next, write.origin().spec().replicas());
-      // The failed update may have changed the count, so the one before it returns.
+        // The failed update may have changed the count, so the one before it returns.
       case AUTO_ROLLBACK -> withPolicies(next, next.spec().replicas());
       case AUTOSCALE -> next;
     };
@@ -95,7 +95,7 @@ public final class PolicyRules {
     return switch (write.cause()) {
       case CREATE, UPDATE, ADJUST -> run(write, next, forced);
       case ROLLBACK -> run(write, next, false);
-      // An old migration must not run again.
+        // An old migration must not run again.
       case STACK_ROLLBACK ->
           isUnscheduledJob(next)
               ? closeRun(
@@ -121,7 +121,8 @@ public final class PolicyRules {
   }
 
   /**
-   * Returns the job so that no further task starts. A running one may be a migration, and stays.
+   * Closes the job's run, so that no further task starts. A running one may be a migration, and
+   * stays.
    */
   public static Service closeRun(Draft draft, Service job, DecisionContext context) {
     draft.state().tasksOf(job.id()).stream()
